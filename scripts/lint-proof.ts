@@ -88,6 +88,7 @@ const folders: readonly Planted[] = [
   ]),
   ['src/kube/kube-config.ts', imports('../controller/y.ts'), IMPORTS],
   ['src/kube/x.ts', imports('@kubernetes/client-node'), IMPORTS],
+  ['src/kube/models.ts', "import { X } from '@kubernetes/client-node'; export const x = X;", IMPORTS],
   ['src/controller/x.ts', imports('@kubernetes/client-node'), IMPORTS],
   ['src/controller/x.ts', imports('../telemetry/y.ts'), IMPORTS],
   ...['membership', 'stores', 'kube', 'controller', 'telemetry'].map((folder): Planted => [
@@ -140,6 +141,7 @@ const allowed: readonly Planted[] = [
   ['src/stores/x.ts', imports('../api/stores.ts'), undefined],
   ['src/telemetry/x.ts', imports('../api/stores.ts'), undefined],
   ['src/kube/config/x.ts', imports('yaml'), undefined],
+  ['src/kube/models.ts', typeImports('@kubernetes/client-node'), undefined],
   ['src/controller/x.ts', imports('../stores/y.ts'), undefined],
   ['src/cli/x.ts', imports('../controller/observe/y.ts'), undefined],
   ['src/page/x.ts', imports('../api/y.ts'), undefined],

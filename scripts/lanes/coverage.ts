@@ -6,12 +6,13 @@ import { storeNames, stores } from '../../test/e2e/stores.ts';
 import { coveredTests } from '../../test/jest/covered-tests.ts';
 import type { Step } from '../steps/step.ts';
 
-/** Entry points under `test/` that are tools or child processes, not tests. */
+/** Entry points under `test/` that are tools, child processes or only compiled, not tests. */
 const notTests = [
   'test/cluster/main.ts',
   'test/demo/quickstart.ts',
   'test/demo/picture/{main,tour}.ts',
   'test/e2e/replace/bao.ts',
+  'test/kube/models.types.ts',
   'test/page/picture.ts',
   'test/simulation/*/{replay,worker}.ts',
   'test/simulation/conformance/real-run.ts',

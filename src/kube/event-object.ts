@@ -1,5 +1,4 @@
 import { formatMicroTime } from '../ports/wall-time.ts';
-import type { Writable } from './kube-client.ts';
 
 /** The object that an event is about. */
 export interface ObjectReference {
@@ -42,7 +41,7 @@ export function toEventObject(
   { note, regarding, type, reason, action }: EventNote,
   repeats: Repeats & { readonly name: string; readonly firstWall: number },
   { controller, instance }: Reporter,
-): Writable {
+) {
   return {
     apiVersion: 'events.k8s.io/v1',
     kind: 'Event',
@@ -60,7 +59,7 @@ export function toEventObject(
 }
 
 /** The `series` field of a repeated event. */
-export function toSeries({ count, lastWall }: Repeats): object {
+export function toSeries({ count, lastWall }: Repeats) {
   return { series: { count, lastObservedTime: formatMicroTime(lastWall) } };
 }
 

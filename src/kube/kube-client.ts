@@ -2,11 +2,14 @@ import type { Clock } from '../ports/clock.ts';
 import { noMetrics } from '../ports/metrics.ts';
 import type { Metrics } from '../ports/metrics.ts';
 import type { CreateHttpClient, HttpRequest, HttpResponse } from '../ports/http.ts';
+import { bodyOf } from './body.ts';
+import type { Exact, Patch, Writable } from './body.ts';
 import { reservedPool } from './connection-pools.ts';
 import type { KubeConnection } from './kube-config.ts';
 import { KubeError } from './kube-error.ts';
-import { field, isVersioned, type KubeObject } from './kube-object.ts';
+import { at, field, isVersioned, received, textAt, type KubeObject } from './kube-object.ts';
 import { KubeTransport } from './kube-transport.ts';
+import type * as k8s from './models.ts';
 import { describeTarget, pathOf, pods, selfSubjectReviews, serviceAccounts } from './resource.ts';
 import type { Query, Resource, Target } from './resource.ts';
 
@@ -34,26 +37,14 @@ export interface ObjectKey {
   readonly name: string;
 }
 
-/** An object to write. Metadata other than the name is optional. */
-export interface Writable {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: {
-    readonly namespace?: string;
-    readonly name: string;
-    readonly [field: string]: unknown;
-  };
-  readonly [field: string]: unknown;
-}
-
 /** The objects that a list or watch covers. Without a namespace it covers all namespaces. */
 export interface Selection {
   readonly namespace?: string | undefined;
   readonly labelSelector?: string | undefined;
 }
 
-export interface Page {
-  readonly items: readonly KubeObject[];
+export interface Page<T = KubeObject> {
+  readonly items: readonly T[];
   readonly resourceVersion: string;
   /** The continue token. Absent on the last page. */
   readonly continue?: string;
@@ -65,7 +56,7 @@ const watchTimeout = 20_000;
 
 /**
  * A generic API server client. Every call has a deadline and throws only `KubeError`. Objects are returned as received,
- * so callers must validate any field beyond the metadata.
+ * so callers read any field beyond the metadata through `kube-object.ts`.
  */
 export class KubeClient {
   readonly #transport: KubeTransport;
@@ -79,46 +70,59 @@ export class KubeClient {
     this.#transport = new KubeTransport(connection, createHttpClient, clock, metrics);
   }
 
-  async get(resource: Resource, key: ObjectKey, options?: CallOptions): Promise<KubeObject> {
+  async get<T extends KubeObject>(resource: Resource<T>, key: ObjectKey, options?: CallOptions): Promise<T> {
     return this.#call('GET', resource, key, { options });
   }
 
   /** Lists one page of at most `limit` objects. Fails with `gone` if `from` has expired. */
-  async list(
-    resource: Resource,
+  async list<T extends KubeObject>(
+    resource: Resource<T>,
     page: Selection & {
       readonly limit: number;
       readonly from?: string | undefined;
     },
     options?: CallOptions,
-  ): Promise<Page> {
+  ): Promise<Page<T>> {
     const { namespace, labelSelector, limit, from } = page;
     const query = { limit, labelSelector, continue: from };
-    const { metadata, items } = await this.#call('GET', resource, { namespace }, { options, query });
+    const list = await this.#call('GET', resource, { namespace }, { options, query });
+    const items = field(received<k8s.List>(list), 'items');
     // Go may encode an empty list as null. A missing `items` field does not show that the list is empty.
     if (!Array.isArray(items) && items !== null)
       throw new KubeError('internal', `GET ${describeTarget(resource, { namespace })}: the response is not a list`);
-    const next = field(metadata, 'continue');
+    const next = at(received<k8s.List>(list), 'metadata', 'continue');
     return {
-      items: (items ?? []).filter(isVersioned),
-      resourceVersion: metadata.resourceVersion,
+      items: (items ?? []).filter(isVersioned<T>),
+      resourceVersion: list.metadata.resourceVersion,
       ...(typeof next === 'string' && next !== '' ? { continue: next } : {}),
     };
   }
 
   /** Fails with `alreadyExists` if the name is taken. */
-  async create(resource: Resource, object: Writable, options?: CallOptions): Promise<KubeObject> {
+  async create<T extends KubeObject, Body extends Writable<T>>(
+    resource: Resource<T>,
+    object: Exact<Body, Writable<T>>,
+    options?: CallOptions,
+  ): Promise<T> {
     return this.#call('POST', resource, { namespace: object.metadata.namespace }, { options, body: object });
   }
 
   /** Replaces the object. Fails with `conflict` if `metadata.resourceVersion` or `uid` is set and not current. */
-  async update(resource: Resource, object: Writable, options?: CallOptions): Promise<KubeObject> {
+  async update<T extends KubeObject, Body extends Writable<T>>(
+    resource: Resource<T>,
+    object: Exact<Body, Writable<T>>,
+    options?: CallOptions,
+  ): Promise<T> {
     const { namespace, name } = object.metadata;
     return this.#call('PUT', resource, { namespace, name }, { options, body: object });
   }
 
   /** Replaces only the status, with the same preconditions as `update`. */
-  async updateStatus(resource: Resource, object: Writable, options?: CallOptions): Promise<KubeObject> {
+  async updateStatus<T extends KubeObject, Body extends Writable<T>>(
+    resource: Resource<T>,
+    object: Exact<Body, Writable<T>>,
+    options?: CallOptions,
+  ): Promise<T> {
     const { namespace, name } = object.metadata;
     return this.#call('PUT', resource, { namespace, name, subresource: 'status' }, { options, body: object });
   }
@@ -132,7 +136,7 @@ export class KubeClient {
     { replicas, ...metadata }: ObjectKey & { readonly resourceVersion: string; readonly replicas: number },
     { dryRun = false, ...options }: CallOptions & { readonly dryRun?: boolean } = {},
   ): Promise<void> {
-    const body = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas } };
+    const body = bodyOf<k8s.Scale>()({ apiVersion: 'autoscaling/v1', kind: 'Scale', metadata, spec: { replicas } });
     const { namespace, name } = metadata;
     await this.#call(
       'PUT',
@@ -148,18 +152,25 @@ export class KubeClient {
     spec: { readonly audiences: readonly string[]; readonly expirationSeconds: number },
     options?: CallOptions,
   ): Promise<string> {
-    const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec };
-    return this.#statusField(serviceAccounts, { ...account, subresource: 'token' }, { options, body }, ['token']);
+    const body = bodyOf<k8s.TokenRequest>()({ apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec });
+    const target = { ...account, subresource: 'token' } as const;
+    const { what, status } = await this.#review(serviceAccounts, target, body, options);
+    return textAt(status, 'token') ?? missing(what, 'status.token');
   }
 
   /** The username that the API server authenticates this client as. Every user may request it. */
   async whoAmI(options?: CallOptions): Promise<string> {
-    const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
-    return this.#statusField(selfSubjectReviews, {}, { options, body }, ['userInfo', 'username']);
+    const body = bodyOf<k8s.SelfSubjectReview>()({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' });
+    const { what, status } = await this.#review(selfSubjectReviews, {}, body, options);
+    return textAt(status, 'userInfo', 'username') ?? missing(what, 'status.userInfo.username');
   }
 
-  /** A JSON merge patch (RFC 7386): a field that is `null` is removed, a list is replaced whole. */
-  async patch(resource: Resource, key: ObjectKey, patch: object, options?: PatchOptions): Promise<KubeObject> {
+  async patch<T extends KubeObject, Body extends Patch<T>>(
+    resource: Resource<T>,
+    key: ObjectKey,
+    patch: Exact<Body, Patch<T>>,
+    options?: PatchOptions,
+  ): Promise<T> {
     const query = { fieldManager: options?.fieldManager };
     const type = options?.isApply === true ? 'application/apply-patch+yaml' : 'application/merge-patch+json';
     return this.#call('PATCH', resource, key, { options, query, type, body: patch });
@@ -168,7 +179,10 @@ export class KubeClient {
   /** Fails with `conflict` if a precondition does not hold. */
   async delete(resource: Resource, key: ObjectKey & Preconditions, options?: CallOptions): Promise<void> {
     const { uid, resourceVersion, ...target } = key;
-    const body = (uid ?? resourceVersion) === undefined ? {} : { preconditions: { uid, resourceVersion } };
+    const body =
+      (uid ?? resourceVersion) === undefined
+        ? {}
+        : bodyOf<k8s.DeleteOptions>()({ preconditions: { uid, resourceVersion } });
     await this.#send(`DELETE ${describeTarget(resource, target)}`, 'DELETE', resource, target, { options, body });
   }
 
@@ -181,7 +195,8 @@ export class KubeClient {
     options?: CallOptions,
   ): Promise<void> {
     const target = { ...metadata, subresource: 'eviction' } as const;
-    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions: { preconditions: { uid } } };
+    const deleteOptions = { preconditions: { uid } };
+    const body = bodyOf<k8s.Eviction>()({ apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions });
     await this.#send(`POST ${describeTarget(pods, target)}`, 'POST', pods, target, { options, body });
   }
 
@@ -208,24 +223,27 @@ export class KubeClient {
     await this.#transport.close();
   }
 
-  async #call(method: HttpRequest['method'], resource: Resource, target: Target, call: Call): Promise<KubeObject> {
+  async #call<T extends KubeObject>(
+    method: HttpRequest['method'],
+    resource: Resource<T>,
+    target: Target,
+    call: Call,
+  ): Promise<T> {
     const what = `${method} ${describeTarget(resource, target)}`;
     const response = await this.#send(what, method, resource, target, call);
     const object = parse(response.body);
-    if (isVersioned(object)) return object;
+    if (isVersioned<T>(object)) return object;
     throw new KubeError(
       'internal',
       `${what}: the response is not a Kubernetes object: check that the address is an API server`,
     );
   }
 
-  /** Posts an object that is not stored, and returns a string from the status of the response. */
-  async #statusField(resource: Resource, target: Target, call: Call, path: readonly string[]): Promise<string> {
+  /** Posts an object that is not stored, and returns the status of the response. */
+  async #review<Status>(resource: Resource, target: Target, body: { readonly status?: Status }, options?: CallOptions) {
     const what = `POST ${describeTarget(resource, target)}`;
-    const response = await this.#send(what, 'POST', resource, target, call);
-    const value = path.reduce(field, field(parse(response.body), 'status'));
-    if (typeof value === 'string' && value !== '') return value;
-    throw new KubeError('internal', `${what}: the response has no status.${path.join('.')}`);
+    const response = await this.#send(what, 'POST', resource, target, { options, body });
+    return { what, status: received<typeof body>(parse(response.body))?.status };
   }
 
   async #send(
@@ -250,9 +268,13 @@ export class KubeClient {
 interface Call {
   readonly options: CallOptions | undefined;
   readonly query?: Query;
-  readonly body?: object;
+  readonly body?: unknown;
   /** The media type of `body`. */
   readonly type?: string;
+}
+
+function missing(what: string, path: string): never {
+  throw new KubeError('internal', `${what}: the response has no ${path}`);
 }
 
 const utf8 = new TextDecoder();

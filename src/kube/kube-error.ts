@@ -1,6 +1,7 @@
 import { HttpError } from '../ports/http.ts';
 import type { HttpResponse } from '../ports/http.ts';
-import { field } from './kube-object.ts';
+import { field, received } from './kube-object.ts';
+import type * as k8s from './models.ts';
 
 export type KubeErrorCode =
   /** The API server reports that no object has that name. Only this code shows that an object is absent. */
@@ -64,7 +65,7 @@ export class KubeError extends Error {
 
   /** Converts the `Status` object of an ERROR watch event. */
   static fromStatusObject(object: unknown, what: string): KubeError {
-    const status = toStatus(object);
+    const status = toStatus(received<k8s.Status>(object));
     return fromStatus(status, status?.code ?? 500, what, status?.retryAfter);
   }
 }
@@ -141,15 +142,15 @@ const fromHttp: Readonly<Partial<Record<HttpError['code'], KubeErrorCode>>> = {
 
 function parseStatus(body: Uint8Array): Status | undefined {
   try {
-    return toStatus(JSON.parse(new TextDecoder().decode(body)));
+    return toStatus(received<k8s.Status>(JSON.parse(new TextDecoder().decode(body))));
   } catch {
     return undefined;
   }
 }
 
-function toStatus(object: unknown): Status | undefined {
+function toStatus(object: k8s.Status | undefined): Status | undefined {
   if (field(object, 'kind') !== 'Status') return undefined;
-  const [code, reason, message] = ['code', 'reason', 'message'].map((name) => field(object, name));
+  const [code, reason, message] = [field(object, 'code'), field(object, 'reason'), field(object, 'message')];
   const name = field(field(object, 'details'), 'name');
   return {
     code: typeof code === 'number' ? code : undefined,
@@ -161,7 +162,7 @@ function toStatus(object: unknown): Status | undefined {
 }
 
 /** Converts whole seconds. Undefined for anything else, such as a date in `Retry-After`. */
-function toMilliseconds(seconds: unknown): number | undefined {
+function toMilliseconds(seconds: string | number | undefined): number | undefined {
   const number = typeof seconds === 'string' ? Number.parseInt(seconds, 10) : seconds;
   return typeof number === 'number' && Number.isFinite(number) ? number * 1000 : undefined;
 }

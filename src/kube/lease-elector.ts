@@ -4,7 +4,7 @@ import type { Random } from '../ports/random.ts';
 import { formatMicroTime } from '../ports/wall-time.ts';
 import type { CallOptions, KubeClient } from './kube-client.ts';
 import { KubeError } from './kube-error.ts';
-import { field, type KubeObject } from './kube-object.ts';
+import type * as k8s from './models.ts';
 import { leases } from './resource.ts';
 
 export interface LeaseElectorOptions {
@@ -37,15 +37,6 @@ export interface LeaseTimes {
 /** The defaults of client-go. */
 export const defaultLeaseTimes: LeaseTimes = { leaseDuration: 15_000, renewDeadline: 10_000, retryPeriod: 2_000 };
 
-/** The fields of a Lease spec that the election uses. */
-interface LeaseSpec {
-  readonly holderIdentity?: string | undefined;
-  readonly leaseDurationSeconds?: number | undefined;
-  readonly acquireTime?: string | undefined;
-  readonly renewTime?: string | undefined;
-  readonly leaseTransitions?: number | undefined;
-}
-
 /** The result of one attempt to acquire or renew the Lease. `sentAt` is when the successful write was sent. */
 type Attempt = { readonly kind: 'held'; readonly sentAt: number } | { readonly kind: 'heldByOther' | 'failed' };
 
@@ -63,7 +54,7 @@ export class LeaseElector {
   readonly identity: string;
   readonly #options: LeaseElectorOptions;
   /** The last observed Lease, and when its spec was last observed to change. */
-  #observed: { readonly lease: KubeObject; readonly since: number } | undefined;
+  #observed: { readonly lease: k8s.Lease; readonly since: number } | undefined;
   /** The monotonic time at which leadership ends. Set only while leading. */
   #leadsUntil: number | undefined;
   #expiry: Timer | undefined;
@@ -179,7 +170,7 @@ export class LeaseElector {
     return { kind: 'held', sentAt };
   }
 
-  #ownSpec(before: LeaseSpec): LeaseSpec {
+  #ownSpec(before: k8s.LeaseSpec) {
     const now = formatMicroTime(this.#options.clock.now().wall);
     const held = before.holderIdentity === this.identity;
     const { leaseTransitions = -1, acquireTime = now } = before;
@@ -193,8 +184,8 @@ export class LeaseElector {
     };
   }
 
-  #observe(lease: KubeObject): void {
-    const same = JSON.stringify(lease['spec']) === JSON.stringify(this.#observed?.lease['spec']);
+  #observe(lease: k8s.Lease): void {
+    const same = JSON.stringify(lease.spec) === JSON.stringify(this.#observed?.lease.spec);
     this.#observed = {
       lease,
       since: same && this.#observed !== undefined ? this.#observed.since : this.#now(),
@@ -252,20 +243,15 @@ export class LeaseElector {
 
 const apiVersion = 'coordination.k8s.io/v1';
 
-function specOf(lease: KubeObject): LeaseSpec {
-  const text = (name: string): string | undefined => {
-    const value = field(lease['spec'], name);
-    return typeof value === 'string' ? value : undefined;
-  };
-  const number = (name: string): number | undefined => {
-    const value = field(lease['spec'], name);
-    return typeof value === 'number' ? value : undefined;
-  };
+/** The fields that the election uses. */
+function specOf({ spec }: k8s.Lease) {
+  const text = (value: string | undefined) => (typeof value === 'string' ? value : undefined);
+  const number = (value: number | undefined) => (typeof value === 'number' ? value : undefined);
   return {
-    holderIdentity: text('holderIdentity'),
-    leaseDurationSeconds: number('leaseDurationSeconds'),
-    acquireTime: text('acquireTime'),
-    renewTime: text('renewTime'),
-    leaseTransitions: number('leaseTransitions'),
+    holderIdentity: text(spec?.holderIdentity),
+    leaseDurationSeconds: number(spec?.leaseDurationSeconds),
+    acquireTime: text(spec?.acquireTime),
+    renewTime: text(spec?.renewTime),
+    leaseTransitions: number(spec?.leaseTransitions),
   };
 }

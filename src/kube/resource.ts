@@ -1,70 +1,45 @@
+import type { KubeObject } from './kube-object.ts';
+import type * as k8s from './models.ts';
+
 /** The parts of a resource's URL path. The core group is ''. */
-export interface Resource {
+export interface Resource<T extends KubeObject = KubeObject> {
   readonly group: string;
   readonly version: string;
   readonly plural: string;
   readonly namespaced: boolean;
+  /** Never set. It gives requests and responses their type. */
+  readonly model?: T;
 }
 
-/** The kinds that the operator reads or writes besides its own. */
-export const pods: Resource = {
-  group: '',
-  version: 'v1',
-  plural: 'pods',
-  namespaced: true,
-};
-export const secrets: Resource = {
-  group: '',
-  version: 'v1',
-  plural: 'secrets',
-  namespaced: true,
-};
-export const configMaps: Resource = { ...secrets, plural: 'configmaps' };
-export const serviceAccounts: Resource = { ...secrets, plural: 'serviceaccounts' };
-export const selfSubjectReviews: Resource = {
-  group: 'authentication.k8s.io',
-  version: 'v1',
-  plural: 'selfsubjectreviews',
-  namespaced: false,
-};
-export const statefulSets: Resource = {
-  group: 'apps',
-  version: 'v1',
-  plural: 'statefulsets',
-  namespaced: true,
-};
-export const persistentVolumeClaims: Resource = {
-  group: '',
-  version: 'v1',
-  plural: 'persistentvolumeclaims',
-  namespaced: true,
-};
-export const persistentVolumes: Resource = {
-  group: '',
-  version: 'v1',
-  plural: 'persistentvolumes',
-  namespaced: false,
-};
-export const podDisruptionBudgets: Resource = { ...statefulSets, group: 'policy', plural: 'poddisruptionbudgets' };
-export const admissionPolicies: Resource = {
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  plural: 'validatingadmissionpolicies',
-  namespaced: false,
-};
-export const admissionPolicyBindings: Resource = { ...admissionPolicies, plural: 'validatingadmissionpolicybindings' };
-export const leases: Resource = {
-  group: 'coordination.k8s.io',
-  version: 'v1',
-  plural: 'leases',
-  namespaced: true,
-};
-export const events: Resource = {
-  group: 'events.k8s.io',
-  version: 'v1',
-  plural: 'events',
-  namespaced: true,
-};
+/** The kinds that the operator or the plugin reads or writes, besides RaftClusters. */
+export const pods = namespaced<k8s.Pod>('', 'pods');
+export const secrets = namespaced<k8s.Secret>('', 'secrets');
+export const configMaps = namespaced<k8s.ConfigMap>('', 'configmaps');
+export const serviceAccounts = namespaced('', 'serviceaccounts');
+export const persistentVolumeClaims = namespaced<k8s.PersistentVolumeClaim>('', 'persistentvolumeclaims');
+export const persistentVolumes = clusterScoped<k8s.PersistentVolume>('', 'persistentvolumes');
+export const nodes = clusterScoped<k8s.Node>('', 'nodes');
+export const statefulSets = namespaced<k8s.StatefulSet>('apps', 'statefulsets');
+export const podDisruptionBudgets = namespaced<k8s.PodDisruptionBudget>('policy', 'poddisruptionbudgets');
+export const leases = namespaced<k8s.Lease>('coordination.k8s.io', 'leases');
+export const events = namespaced<k8s.Event>('events.k8s.io', 'events');
+export const selfSubjectReviews = clusterScoped('authentication.k8s.io', 'selfsubjectreviews');
+export const admissionPolicies = clusterScoped<k8s.ValidatingAdmissionPolicy>(
+  'admissionregistration.k8s.io',
+  'validatingadmissionpolicies',
+);
+export const admissionPolicyBindings = clusterScoped<k8s.ValidatingAdmissionPolicyBinding>(
+  'admissionregistration.k8s.io',
+  'validatingadmissionpolicybindings',
+);
+
+export function namespaced<T extends KubeObject>(group: string, plural: string): Resource<T> {
+  return { group, version: 'v1', plural, namespaced: true };
+}
+
+export function clusterScoped<T extends KubeObject>(group: string, plural: string): Resource<T> {
+  return { group, version: 'v1', plural, namespaced: false };
+}
 
 /** The target of a request. Without a name it is the collection, and without a namespace it covers all namespaces. */
 export interface Target {

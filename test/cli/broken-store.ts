@@ -9,6 +9,7 @@ import { reportFromRaftCluster } from '../../src/cli/report/from-raft-cluster.ts
 import type { Report } from '../../src/cli/report/report.ts';
 import { projectPod } from '../../src/controller/cache/projections.ts';
 import type { CachedSet } from '../../src/controller/cache/projections.ts';
+import type * as k8s from '../../src/kube/models.ts';
 import type { ReadFailure } from '../../src/membership/model/evidence.ts';
 import { newMemory } from '../../src/membership/state/memory.ts';
 import { cluster } from '../membership/cluster.ts';
@@ -95,7 +96,7 @@ export class BrokenStore {
     const existing = [...pods].flatMap(([name, facts]): Pod[] => {
       if (facts === 'absent') return [];
       const object = this.#object(name);
-      const { spec, status } = object;
+      const { spec, status }: k8s.Pod = object;
       const ownerName = name.replace(/-\d+$/, '');
       const phase = facts.crashLooping === true ? 'CrashLoopBackOff' : (textAt(status, 'phase') ?? 'Running');
       return [{ ...projectPod(object), ...facts, ownerName, spec, status, phase, hasNeverRun: false }];

@@ -11,7 +11,7 @@ import { certificate } from '../ports/self-signed.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 
-function set(name: string, ...containers: readonly unknown[]) {
+function set(name: string, ...containers: readonly object[]) {
   return {
     metadata: { name, namespace: 'demo', uid: name, resourceVersion: '1' },
     spec: { template: { spec: { containers } } },

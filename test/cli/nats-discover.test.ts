@@ -5,8 +5,10 @@ import { endpointsOf } from '../../src/cli/discover/endpoints.ts';
 import { settingsIn } from '../../src/cli/discover/nats-config.ts';
 import { ValueReader } from '../../src/cli/discover/values.ts';
 import { groupOf, groupsIn, withConfigMaps } from '../../src/cli/discover/workloads.ts';
+import type { Api } from '../../src/cli/kube/api.ts';
 import type { Pod } from '../../src/cli/kube/snapshot.ts';
 import { readStorage } from '../../src/cli/restart/storage.ts';
+import type * as k8s from '../../src/kube/models.ts';
 import { metadataOf } from './fake-cluster.ts';
 import { chartConfig, chartPod } from './nats-chart.ts';
 import type { ChartValues } from './nats-chart.ts';
@@ -21,7 +23,7 @@ function set(spec: object) {
 /** Without `data`, the ConfigMap does not exist. */
 async function workloadOf(spec: object, data?: object) {
   const [workload] = groupOf([set(spec)], { namespace: 'demo', names: ['nats'] }, undefined);
-  const api = { find: async () => data && { metadata: metadataOf('nats-config'), data } };
+  const api = { find: async () => data && { metadata: metadataOf('nats-config'), data } } as Pick<Api, 'find'>;
   return withConfigMaps(workload, new ValueReader(api, 'demo', false));
 }
 
@@ -125,8 +127,8 @@ async function storageWith(data: object | undefined, mountPath = '/data') {
   const { volumes } = chartPod();
   const containers = [{ ...server, volumeMounts: [server.volumeMounts[0], { name: 'nats-js', mountPath }] }];
   const claim = { name: 'nats-js', persistentVolumeClaim: { claimName: 'nats-js-nats-0' } };
-  const pod = { name: 'nats-0', spec: { containers, volumes: [...volumes, claim] } } as Pod;
-  const api = { find: async () => ({ metadata: metadataOf('nats-js-nats-0') }) };
+  const pod = { name: 'nats-0', spec: { containers, volumes: [...volumes, claim] } as k8s.PodSpec } as Pod;
+  const api = { find: async () => ({ metadata: metadataOf('nats-js-nats-0') }) } as Pick<Api, 'find'>;
   return readStorage(api, await workloadOf({ containers, volumes }, data), pod, undefined);
 }
 

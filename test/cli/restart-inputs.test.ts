@@ -29,7 +29,7 @@ describe('storage', () => {
       volumeClaimTemplates: [{ metadata: { name: 'data' } }],
     };
     const [workload] = groupOf([{ metadata, spec }], { namespace: 'db', names: ['db'] }, undefined);
-    const api = { find: async () => ({ metadata: { ...metadata, ...given.pvc } }) };
+    const api = { find: async () => ({ metadata: { ...metadata, ...given.pvc } }) } as Pick<Api, 'find'>;
     return readStorage(api, workload, { name: 'db-0', spec: given.spec } as Pod, given.dataDir);
   }
 

@@ -9,7 +9,9 @@ import { readVolumes } from '../../src/cli/replace/volumes.ts';
 import { readStorage } from '../../src/cli/restart/storage.ts';
 import { locateData } from '../../src/controller/observe/data-location.ts';
 import { storageOf } from '../../src/controller/observe/pod-storage.ts';
+import type { ObjectKey } from '../../src/kube/kube-client.ts';
 import { configMaps } from '../../src/kube/resource.ts';
+import type { Resource } from '../../src/kube/resource.ts';
 
 const metadata = { name: 'vault', namespace: 'db', uid: 'set', resourceVersion: '1' };
 const claims = ['data', 'audit'];
@@ -54,12 +56,12 @@ const raftAt = (path: string) => `storage "raft" {\n  path = "${path}"\n}`;
 
 function apiWith(files: Readonly<Record<string, Mounts>> | Error): Pick<Api, 'find'> {
   return {
-    find: async (resource, { name }) => {
+    find: async (resource: Resource, { name }: ObjectKey) => {
       if (resource !== configMaps) return { metadata };
       if (files instanceof Error) throw files;
       return files[name] && { metadata, data: files[name] };
     },
-  };
+  } as Pick<Api, 'find'>;
 }
 
 function workloadOf(podSpec: object) {

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { field } from '../../src/kube/kube-object.ts';
+import { jsonField } from '../../src/kube/kube-object.ts';
 import { buildEtcd } from '../testbed/build/etcd.ts';
 import { ETCD_PORTS, etcdCluster } from '../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../testbed/etcd-node.ts';
@@ -48,7 +48,7 @@ export class EtcdStore implements Store {
     const [before] = this.#running;
     const set = { namespace: this.#namespace, name: this.set, replicas: this.smallest };
     const [, statefulSet] = etcdCluster({ ...set, startup: 'readdsItself' });
-    const template = field(field(statefulSet, 'spec'), 'template');
+    const template = jsonField(jsonField(statefulSet, 'spec'), 'template');
     await this.#bed.kube.patch({ apiVersion: 'apps/v1', kind: 'StatefulSet', ...set }, { spec: { template } });
     await waitUntil('the pod to restart', { timeout: 60_000 }, () =>
       this.#running.some(({ uid, ready }) => ready && uid !== before?.uid),

@@ -1,7 +1,8 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { EventRecorder } from '../../src/kube/event-recorder.ts';
 import type { Resource } from '../../src/kube/resource.ts';
-import type { Writable } from '../../src/kube/kube-client.ts';
+import type { Writable } from '../../src/kube/body.ts';
+import type { KubeClient } from '../../src/kube/kube-client.ts';
 import { createRandom } from '../../src/ports/random.ts';
 import { ManualClock } from './manual-clock.ts';
 import { testLog } from './test-log.ts';
@@ -22,7 +23,7 @@ beforeEach(() => {
       return stored;
     },
     patch: async () => stored,
-  };
+  } as Pick<KubeClient, 'create' | 'patch'>;
   const identity = { controller: 'raftcluster.dev/operator', instance: 'operator-0', priorityAction: 'Remove' };
   const random = createRandom();
   recorder = new EventRecorder({ client, clock, random, log: testLog(), isBusy: () => isBusy, ...identity });

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { EventRecorder } from '../../src/kube/event-recorder.ts';
-import type { CallOptions, ObjectKey, Writable } from '../../src/kube/kube-client.ts';
+import type { Writable } from '../../src/kube/body.ts';
+import type { CallOptions, KubeClient, ObjectKey } from '../../src/kube/kube-client.ts';
 import { KubeError, type KubeErrorCode } from '../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../src/kube/kube-object.ts';
 import type { Resource } from '../../src/kube/resource.ts';
@@ -39,7 +40,7 @@ beforeEach(() => {
       patched.push({ name, patch });
       return stored;
     },
-  };
+  } as Pick<KubeClient, 'create' | 'patch'>;
   const identity = { controller: 'raftcluster.dev/operator', instance: 'operator-0', priorityAction: 'Remove' };
   recorder = new EventRecorder({ client, clock, random: createRandom(), log, isBusy: () => false, ...identity });
 });

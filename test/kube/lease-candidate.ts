@@ -1,8 +1,9 @@
-import type { CallOptions, ObjectKey, Writable } from '../../src/kube/kube-client.ts';
+import type { Writable } from '../../src/kube/body.ts';
+import type { CallOptions, ObjectKey } from '../../src/kube/kube-client.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
-import { field, type KubeObject } from '../../src/kube/kube-object.ts';
+import { jsonField, type KubeObject } from '../../src/kube/kube-object.ts';
 import { defaultLeaseTimes, LeaseElector } from '../../src/kube/lease-elector.ts';
-import type { LeaseTimes } from '../../src/kube/lease-elector.ts';
+import type { LeaseElectorOptions, LeaseTimes } from '../../src/kube/lease-elector.ts';
 import type { Resource } from '../../src/kube/resource.ts';
 import { createRandom } from '../../src/ports/random.ts';
 import type { ManualClock } from './manual-clock.ts';
@@ -23,7 +24,7 @@ export class LeaseServer {
   }
 
   spec(name: string): unknown {
-    return field(this.lease?.['spec'], name);
+    return jsonField(this.lease?.['spec'], name);
   }
 }
 
@@ -50,7 +51,7 @@ export class Candidate {
           this.#request('c', options, () => this.#create(object)),
         update: (_: Resource, object: Writable, options?: CallOptions) =>
           this.#request('u', options, () => this.#update(object)),
-      },
+      } as LeaseElectorOptions['client'],
       clock,
       random: createRandom(),
       log: testLog(),

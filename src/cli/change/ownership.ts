@@ -1,6 +1,7 @@
 import { manualManager } from '../../api/manual-change.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
+import { jsonField } from '../../kube/kube-object.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Selected } from './raft-clusters.ts';
@@ -18,17 +19,17 @@ export async function override(
   api: Api,
   { key, object: before }: Selected,
   { id, path, value }: Override,
-): Promise<{ readonly object: KubeObject; readonly warning: string | undefined }> {
+): Promise<{ readonly object: RaftClusterObject; readonly warning: string | undefined }> {
   const [section, ...rest] = path;
-  const patch = { [section]: nested(rest, value) };
+  const patch: { readonly spec?: object; readonly metadata?: object } = { [section]: nested(rest, value) };
   const object = await api.patch(raftClusters, key, patch);
   // A patch that changes nothing leaves the field with its owner, and Flux would remove what kubectl owns. An apply shares it.
   if (ownersOf(object, path).some(({ manager }) => manager.startsWith('kubectl'))) {
     const { apiVersion, kind } = object;
-    const metadata = { ...patch['metadata'], ...key, uid: object.metadata.uid };
+    const metadata = { ...patch.metadata, ...key, uid: object.metadata.uid };
     await api.apply(raftClusters, key, { ...patch, apiVersion, kind, metadata }, `${manualManager}-${id}`);
   }
-  const tool = at(before, ...path) === value ? undefined : declaringTool(before, path);
+  const tool = path.reduce<unknown>(jsonField, before) === value ? undefined : declaringTool(before, path);
   const warning =
     tool &&
     `Warning: the manifest that ${tool} applies declares ${path.join('.')}, so its next apply reverts this. ` +
@@ -41,14 +42,14 @@ function nested([name = '', ...rest]: readonly string[], value: unknown): object
 }
 
 /** A server-side apply shows in the managed fields. A client-side one also owns defaults, so only its annotation tells. */
-function declaringTool(object: KubeObject, path: readonly string[]): string | undefined {
+function declaringTool(object: RaftClusterObject, path: readonly string[]): string | undefined {
   const owners = ownersOf(object, path);
   const applier = owners.find(({ operation, manager }) => operation === 'Apply' && !manager.startsWith(manualManager));
   if (applier) return applier.manager;
-  return at(lastApplied(object), ...path) === undefined ? undefined : (owners[0]?.manager ?? 'kubectl');
+  return path.reduce(jsonField, lastApplied(object)) === undefined ? undefined : (owners[0]?.manager ?? 'kubectl');
 }
 
-function lastApplied({ metadata }: KubeObject): unknown {
+function lastApplied({ metadata }: RaftClusterObject): unknown {
   try {
     return JSON.parse(metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] ?? '{}');
   } catch {
@@ -56,8 +57,8 @@ function lastApplied({ metadata }: KubeObject): unknown {
   }
 }
 
-function ownersOf(object: KubeObject, path: readonly string[]) {
+function ownersOf(object: RaftClusterObject, path: readonly string[]) {
   return listAt(object, 'metadata', 'managedFields')
-    .filter((entry) => at(entry, 'fieldsV1', ...path.map((name) => `f:${name}`)) !== undefined)
+    .filter((entry) => path.map((name) => `f:${name}`).reduce(jsonField, at(entry, 'fieldsV1')) !== undefined)
     .map((entry) => ({ manager: textAt(entry, 'manager') ?? '', operation: textAt(entry, 'operation') }));
 }

@@ -1,8 +1,8 @@
 import { raftClusterSpec } from '../../api/raftcluster.ts';
 import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
 import { parseTargets } from '../io/arguments.ts';
 import { CommandError, messageOf, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
@@ -23,7 +23,7 @@ export interface WaitFlags {
 /** A RaftCluster that a command changes. It is not decoded, so that one with an invalid spec can be changed too. */
 export interface Selected {
   readonly key: { readonly namespace: string; readonly name: string };
-  readonly object: KubeObject;
+  readonly object: RaftClusterObject;
 }
 
 export interface Result {
@@ -55,7 +55,7 @@ export async function select(
   );
 }
 
-function selected(object: KubeObject): Selected {
+function selected(object: RaftClusterObject): Selected {
   const { namespace = '', name } = object.metadata;
   return { key: { namespace, name }, object };
 }
@@ -64,7 +64,7 @@ function selected(object: KubeObject): Selected {
 const pollInterval = 500;
 
 /** Applied to a RaftCluster. It may return what to wait for: a result once the operator has handled the change. */
-export type Change = (cluster: Selected) => Promise<Result | ((current: KubeObject) => Result | undefined)>;
+export type Change = (cluster: Selected) => Promise<Result | ((current: RaftClusterObject) => Result | undefined)>;
 
 /** Changes every RaftCluster before it waits for any. One failure does not keep the others from being changed. */
 export async function changeEach(
@@ -97,7 +97,7 @@ export async function changeEach(
 async function waitFor(
   { api, clock, terminal }: Session,
   { key }: Selected,
-  resultOf: (current: KubeObject) => Result | undefined,
+  resultOf: (current: RaftClusterObject) => Result | undefined,
   deadline: number,
 ): Promise<Result> {
   const check = sh`kubectl raft check -n ${key.namespace}`;
@@ -116,18 +116,22 @@ async function waitFor(
   }
 }
 
-export function isReconciled(object: KubeObject): boolean {
+export function isReconciled(object: RaftClusterObject): boolean {
   return at(object, 'status', 'observedGeneration') === object.metadata.generation;
 }
 
-export function isSuspended(object: KubeObject): boolean {
+export function isSuspended(object: RaftClusterObject): boolean {
   return at(object, 'spec', 'suspend') === true;
 }
 
 /** A condition as the result of a command, after the sentence `done`. */
-export function conditionResult(object: KubeObject, type: string, done: string): Result & { readonly reason: string } {
+export function conditionResult(
+  object: RaftClusterObject,
+  type: string,
+  done: string,
+): Result & { readonly reason: string } {
   const condition = listAt(object, 'status', 'conditions').find((each) => at(each, 'type') === type);
-  const [status = 'Unknown', reason = '', message = ''] = ['status', 'reason', 'message'].map((name) =>
+  const [status = 'Unknown', reason = '', message = ''] = (['status', 'reason', 'message'] as const).map((name) =>
     textAt(condition, name),
   );
   const verdict = status === 'True' ? 'healthy' : status === 'False' ? 'findings' : 'unknown';

@@ -5,6 +5,7 @@ import { sh } from '../../api/shell.ts';
 import { someOf } from '../../api/text.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { persistentVolumeClaims, podDisruptionBudgets, pods, statefulSets } from '../../kube/resource.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { forPluginUsers } from '../io/printed-commands.ts';
@@ -135,7 +136,7 @@ function overridden(kind: string, listed: readonly string[], objects: readonly K
   return [{ cause: `An annotation allows the deletion of ${kind} ${someOf(names)}.`, fix: `Run \`${command}\`.` }];
 }
 
-async function setsOf({ api, namespace, spec }: Subject): Promise<readonly KubeObject[]> {
+async function setsOf({ api, namespace, spec }: Subject): Promise<readonly k8s.StatefulSet[]> {
   const found = spec.members.map(async ({ statefulSet: name }) => api.find(statefulSets, { namespace, name }));
   return (await Promise.all(found)).filter((set) => set !== undefined);
 }

@@ -2,6 +2,7 @@
 import { manualManager } from '../../api/manual-change.ts';
 import { sh } from '../../api/shell.ts';
 import { matchesSelector } from '../../controller/cache/labels.ts';
+import type * as k8s from '../../kube/models.ts';
 import { admissionPolicies, admissionPolicyBindings, podDisruptionBudgets } from '../../kube/resource.ts';
 import { at, listAt } from '../kube/api.ts';
 import type { Gap, Subject } from './guard-gaps.ts';
@@ -56,7 +57,8 @@ async function policyGaps(
   const edited = (kind: string, problem: string) => [
     { cause: `${kind} ${name} ${problem}.`, fix: `Undo that change with \`${sh`kubectl edit ${kind} ${name}`}\`.` },
   ];
-  const selects = (rules: unknown) => matchesSelector(at(rules, 'namespaceSelector') ?? {}, labels);
+  const selects = (rules: k8s.MatchResources | undefined) =>
+    matchesSelector(at(rules, 'namespaceSelector') ?? {}, labels);
   const [ofPolicy, ofBinding] = ['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'];
   if (!listAt(binding, 'spec', 'validationActions').includes('Deny'))
     return edited(ofBinding, 'does not deny requests');

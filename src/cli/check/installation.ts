@@ -3,7 +3,8 @@ import { version } from '../../api/raftcluster.ts';
 import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import { received } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { events, pods, statefulSets } from '../../kube/resource.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
@@ -69,7 +70,7 @@ function checkDeployment({ namespace, name, replicas, available, watchedNamespac
   return failed('Operator', `${state}.`, replicas === 0 ? `Run \`${scale}\`.` : `See why with \`${describe}\`.`);
 }
 
-function operatorOf(deployment: KubeObject): Operator {
+function operatorOf(deployment: k8s.Deployment): Operator {
   const { name, namespace = '' } = deployment.metadata;
   const podSpec = at(deployment, 'spec', 'template', 'spec');
   const containers = listAt(podSpec, 'containers');
@@ -90,8 +91,8 @@ function operatorOf(deployment: KubeObject): Operator {
     account: { namespace, name: textAt(podSpec, 'serviceAccountName') ?? 'default' },
     watchedNamespace: setting('namespace'),
     leaseNamespace: setting('leader-elect') === 'false' ? undefined : (setting('leader-elect-namespace') ?? namespace),
-    replicas: Number(at(deployment, 'spec', 'replicas') ?? 1),
-    available: Number(at(deployment, 'status', 'availableReplicas') ?? 0),
+    replicas: at(deployment, 'spec', 'replicas') ?? 1,
+    available: at(deployment, 'status', 'availableReplicas') ?? 0,
   };
 }
 
@@ -107,13 +108,14 @@ export async function checkCrd(api: Api): Promise<CheckResult> {
   return failed('CRD', `${name} is older than this plugin: it lacks ${fields}.`, 'Upgrade the CRD with the operator.');
 }
 
-function schemaOf(crd: unknown): unknown {
+function schemaOf(crd: Pick<k8s.CustomResourceDefinition, 'spec'>): k8s.JsonSchema | undefined {
   const served = listAt(crd, 'spec', 'versions').find((each) => at(each, 'name') === version);
   return at(served, 'schema', 'openAPIV3Schema');
 }
 
-function missingFields(expected: unknown, installed: unknown): readonly string[] {
-  const propertiesOf = (schema: unknown) => at(schema, 'properties') ?? at(schema, 'items', 'properties');
+function missingFields(expected: k8s.JsonSchema | undefined, installed: k8s.JsonSchema | undefined): readonly string[] {
+  const propertiesOf = (schema: k8s.JsonSchema | undefined) =>
+    at(schema, 'properties') ?? at(received<k8s.JsonSchema>(at(schema, 'items')), 'properties');
   return Object.entries(propertiesOf(expected) ?? {}).flatMap(([name, schema]) => {
     const found = at(propertiesOf(installed), name);
     return found === undefined ? name : missingFields(schema, found).map((path) => `${name}.${path}`);

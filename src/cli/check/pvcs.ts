@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { deletingPvcsWarning } from '../../membership/views/volumes.ts';
 import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
@@ -10,7 +10,7 @@ import type { CheckResult } from './result.ts';
 /** Fails if a pod of the RaftCluster uses one of the `deleting` PVCs, unless an `earlier` failure says so already. */
 export async function checkPvcs(
   api: Api,
-  raftCluster: KubeObject,
+  raftCluster: RaftClusterObject,
   deleting: ReadonlySet<string>,
   earlier: readonly CheckResult[],
 ): Promise<readonly CheckResult[]> {

@@ -1,7 +1,7 @@
 import type { Condition } from '../../api/conditions.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { sh } from '../../api/shell.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import {
   configMaps,
   persistentVolumeClaims,
@@ -31,7 +31,7 @@ import type { CheckResult, PermissionCheck } from './result.ts';
 /** Checks that a RaftCluster is Ready, that the features its spec enables are permitted, and what guards it. */
 export async function checkRaftCluster(
   api: Api,
-  object: KubeObject,
+  object: RaftClusterObject,
   operators: readonly Operator[],
   reads: Reads = api,
 ): Promise<readonly CheckResult[]> {
@@ -57,7 +57,7 @@ export async function checkRaftCluster(
   return [checkReady(subject, namespace, cluster, operators.length > 0 && !operator), ...parts];
 }
 
-function tryToRead(object: KubeObject): StoredCluster | string {
+function tryToRead(object: RaftClusterObject): StoredCluster | string {
   try {
     return readRaftCluster(object);
   } catch (error) {

@@ -1,12 +1,9 @@
-import type { Resource } from '../../kube/resource.ts';
+import type * as k8s from '../../kube/models.ts';
+import { clusterScoped, namespaced } from '../../kube/resource.ts';
 
-function resource(group: string, plural: string, namespaced: boolean): Resource {
-  return { group, version: 'v1', plural, namespaced };
-}
-
-export const namespaces = resource('', 'namespaces', false);
-export const deployments = resource('apps', 'deployments', true);
-export const crds = resource('apiextensions.k8s.io', 'customresourcedefinitions', false);
-export const clusterRoles = resource('rbac.authorization.k8s.io', 'clusterroles', false);
-export const clusterRoleBindings = resource('rbac.authorization.k8s.io', 'clusterrolebindings', false);
-export const priorityClasses = resource('scheduling.k8s.io', 'priorityclasses', false);
+export const namespaces = clusterScoped<k8s.Namespace>('', 'namespaces');
+export const deployments = namespaced<k8s.Deployment>('apps', 'deployments');
+export const crds = clusterScoped<k8s.CustomResourceDefinition>('apiextensions.k8s.io', 'customresourcedefinitions');
+export const clusterRoles = clusterScoped('rbac.authorization.k8s.io', 'clusterroles');
+export const clusterRoleBindings = clusterScoped('rbac.authorization.k8s.io', 'clusterrolebindings');
+export const priorityClasses = clusterScoped('scheduling.k8s.io', 'priorityclasses');

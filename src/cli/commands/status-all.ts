@@ -1,7 +1,7 @@
 import { sh } from '../../api/shell.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
@@ -36,7 +36,7 @@ export async function statusOfAll(session: Session, allNamespaces: boolean): Pro
 }
 
 /** A RaftCluster that cannot be read is reported as an error, and does not hide the others. */
-async function reportsIn({ api, terminal }: Session, namespace: string, objects: readonly KubeObject[]) {
+async function reportsIn({ api, terminal }: Session, namespace: string, objects: readonly RaftClusterObject[]) {
   const [sets, pods, deleting] = await Promise.all([
     api.list(statefulSets, { namespace }),
     listPods(api, namespace),

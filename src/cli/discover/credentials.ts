@@ -8,6 +8,7 @@ import type { AccountUsers } from './account-users.ts';
 import { derivedKeyPair, namedKeyPair } from './certificates.ts';
 import { Container } from '../../controller/observe/container.ts';
 import type { KeyRef, Source } from '../../controller/observe/container.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { StoreFlags } from '../io/arguments.ts';
 import type { UsersFile } from './hints.ts';
 import type { ResolvedValue, ValueReader } from './values.ts';
@@ -57,7 +58,11 @@ export async function findCredentials(query: CredentialQuery): Promise<StoreCred
  * itself, or a credential that the user named together with its StatefulSet. A user who can only create pods therefore
  * gains nothing when they are queried.
  */
-export function withheldFrom(podSpec: unknown, isOfNamedSet: boolean, found: StoreCredentials): Credential | undefined {
+export function withheldFrom(
+  podSpec: k8s.PodSpec | undefined,
+  isOfNamedSet: boolean,
+  found: StoreCredentials,
+): Credential | undefined {
   const containers = Container.allIn(podSpec);
   const isOwn = ({ source, value }: Credential): boolean =>
     containers.some((container) =>

@@ -1,5 +1,6 @@
 import { Container } from '../../controller/observe/container.ts';
 import { servers } from '../../controller/observe/servers.ts';
+import type * as k8s from '../../kube/models.ts';
 import { configMaps } from '../../kube/resource.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
@@ -15,7 +16,7 @@ const undecided = '$(DATA_DIRECTORY)';
 export async function configuredDataDirectory(
   api: Pick<Api, 'find'>,
   { type, set: { namespace }, container: { name: serverName }, hints }: Workload,
-  podSpec: unknown,
+  podSpec: k8s.PodSpec | undefined,
 ): Promise<string | undefined> {
   const { dataDirectory, directoriesIn } = servers[type];
   const server = Container.allIn(podSpec).find(({ name }) => name === serverName);
@@ -33,7 +34,7 @@ export async function configuredDataDirectory(
   return dataDirectory(server.withVariablesOf(found)) ?? (another === undefined ? first : undecided);
 }
 
-function mountedConfigMaps({ mounts }: Container, podSpec: unknown): readonly string[] {
+function mountedConfigMaps({ mounts }: Container, podSpec: k8s.PodSpec | undefined): readonly string[] {
   const names = new Set(mounts.map((mount) => at(mount, 'name')));
   const volumes = listAt(podSpec, 'volumes').filter((volume) => names.has(at(volume, 'name')));
   return volumes

@@ -2,9 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { defaultClientPort } from '../../api/spec-admin.ts';
 import { stores } from '../../api/stores.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
+import { jsonField } from '../../kube/kube-object.ts';
 import type { StoreFlags } from '../io/arguments.ts';
-import { at, listAt, textAt } from '../kube/api.ts';
+import { listAt, textAt } from '../kube/api.ts';
 import { specOf, validSpecOf } from './manifest.ts';
 import type { DiscoveredStore } from './manifest.ts';
 
@@ -30,7 +31,7 @@ const replacedBy: readonly (readonly [keyof StoreFlags, readonly string[]])[] = 
  * the fields of `spec.admin` that differ from those with which the pods were queried.
  */
 export function updatedManifest(
-  existing: KubeObject,
+  existing: RaftClusterObject,
   discovered: DiscoveredStore,
   named: readonly string[],
   flags: StoreFlags,
@@ -43,7 +44,7 @@ export function updatedManifest(
       ? [...ca, 'serverName', 'clientCertificateSecretRef']
       : []),
   ];
-  const apiKeySecretRef = at(tested, 'restApi', 'apiKeySecretRef');
+  const apiKeySecretRef = jsonField(tested['restApi'], 'apiKeySecretRef');
   const admin: Fields = {
     ...stored,
     ...Object.fromEntries(replaced.map((field) => [field, tested[field]])),
@@ -82,13 +83,13 @@ function clientPortIn(admin: Fields): Fields {
 }
 
 function membersOf(
-  existing: KubeObject,
+  existing: RaftClusterObject,
   discovered: DiscoveredStore,
   named: readonly string[],
   { memberId }: StoreFlags,
 ) {
   const stored = listAt(existing, 'spec', 'members');
-  const nameOf = (member: unknown) => textAt(member, 'statefulSet') ?? '';
+  const nameOf = (member: (typeof stored)[number]) => textAt(member, 'statefulSet') ?? '';
   const added = specOf(discovered).members.filter(
     ({ statefulSet }) => named.includes(statefulSet) && !stored.some((member) => nameOf(member) === statefulSet),
   );
@@ -99,12 +100,12 @@ function membersOf(
 }
 
 /** `kubectl apply` deletes what it applied before and no longer finds. Other labels and annotations stay by themselves. */
-function metadataOf({ metadata: { name, namespace, labels, annotations = {} } }: KubeObject) {
+function metadataOf({ metadata: { name, namespace, labels, annotations = {} } }: RaftClusterObject) {
   const applied = annotations['kubectl.kubernetes.io/last-applied-configuration'] ?? '';
   const kept = Object.entries(annotations).filter(([key]) => applied.includes(JSON.stringify(key)));
   return { name, namespace, labels, annotations: kept.length > 0 ? Object.fromEntries(kept) : undefined };
 }
 
 function fieldsAt(value: unknown, ...path: readonly string[]): Fields {
-  return Object.fromEntries(Object.entries(at(value, ...path) ?? {}));
+  return Object.fromEntries(Object.entries(path.reduce(jsonField, value) ?? {}));
 }

@@ -1,6 +1,8 @@
 /** What `init --guards` adds to a manifest, and says about it. */
 import { sh } from '../../api/shell.ts';
-import { at, textAt } from '../kube/api.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
+import { jsonField } from '../../kube/kube-object.ts';
+import { textAt } from '../kube/api.ts';
 
 interface Manifest {
   readonly metadata: object;
@@ -10,7 +12,7 @@ interface Manifest {
 const syncOptionsKey = 'argocd.argoproj.io/sync-options';
 
 /** Other settings of the guards, such as `spareVoters`, are kept. `stored` is the RaftCluster, if it exists. */
-export function withAllGuards({ metadata, spec }: Manifest, stored: unknown): Manifest {
+export function withAllGuards({ metadata, spec }: Manifest, stored: RaftClusterObject | undefined): Manifest {
   return {
     metadata: { ...metadata, ...merged(metadata, 'annotations', keepAnnotations(stored)) },
     spec: {
@@ -23,11 +25,11 @@ export function withAllGuards({ metadata, spec }: Manifest, stored: unknown): Ma
 }
 
 function merged(parent: object, field: string, added: object): object {
-  return { [field]: Object.assign({}, at(parent, field), added) };
+  return { [field]: Object.assign({}, jsonField(parent, field), added) };
 }
 
 /** With these, Flux, Argo CD and Helm skip the RaftCluster, instead of failing when its deletion is refused. */
-function keepAnnotations(stored: unknown): object {
+function keepAnnotations(stored: RaftClusterObject | undefined): object {
   const options = textAt(stored, 'metadata', 'annotations', syncOptionsKey)?.split(',') ?? [];
   const others = options.map((option) => option.trim()).filter((option) => !/^(Prune=|Delete=|$)/.test(option));
   return {

@@ -1,6 +1,6 @@
 import { raftClusters } from '../../controller/cache/resource.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
 import { Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 
@@ -12,7 +12,7 @@ export async function raftClustersNear(
   api: Api,
   namespace: string,
   sets: readonly string[],
-): Promise<readonly KubeObject[]> {
+): Promise<readonly RaftClusterObject[]> {
   try {
     return await api.list(raftClusters, { namespace });
   } catch (error) {
@@ -24,13 +24,16 @@ export async function raftClustersNear(
 }
 
 /** For finding siblings, which works without them too. Empty if they are not installed or may not be listed. */
-export async function raftClustersIfAny(api: Api, namespace: string | undefined): Promise<readonly KubeObject[]> {
+export async function raftClustersIfAny(
+  api: Api,
+  namespace: string | undefined,
+): Promise<readonly RaftClusterObject[]> {
   return api.list(raftClusters, { namespace }).catch((error: unknown) => {
     if (error instanceof Forbidden || (error instanceof KubeError && error.code === 'unknownKind')) return [];
     throw error;
   });
 }
 
-export function managesAny(raftCluster: KubeObject, sets: readonly string[]): boolean {
+export function managesAny(raftCluster: RaftClusterObject, sets: readonly string[]): boolean {
   return listAt(raftCluster, 'spec', 'members').some((member) => sets.includes(textAt(member, 'statefulSet') ?? ''));
 }

@@ -1,5 +1,5 @@
 /** Finds the StatefulSets that form one Raft cluster, such as one for each zone. */
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import type { Hints } from './hints.ts';
 import { managesAny } from './raft-clusters.ts';
 
@@ -13,7 +13,7 @@ interface Workload {
 export function withSiblings<T extends Workload>(
   start: readonly T[],
   candidates: readonly T[],
-  raftClusters: readonly KubeObject[],
+  raftClusters: readonly RaftClusterObject[],
 ): readonly T[] {
   const found = new Set(start);
   // A set's iterator also visits what is added.
@@ -22,9 +22,9 @@ export function withSiblings<T extends Workload>(
   return [...start, ...candidates.filter((each) => found.has(each) && !start.includes(each))];
 }
 
-function areSiblings(a: Workload, b: Workload, raftClusters: readonly KubeObject[]): boolean {
+function areSiblings(a: Workload, b: Workload, raftClusters: readonly RaftClusterObject[]): boolean {
   if (a.set.namespace !== b.set.namespace || a.type !== b.type) return false;
-  const listsBoth = (raftCluster: KubeObject) =>
+  const listsBoth = (raftCluster: RaftClusterObject) =>
     raftCluster.metadata.namespace === a.set.namespace &&
     [a, b].every(({ set }) => managesAny(raftCluster, [set.name]));
   const hasSameSeeds = a.hints.cluster !== undefined && a.hints.cluster === b.hints.cluster;

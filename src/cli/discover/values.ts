@@ -1,10 +1,10 @@
-import type { KubeObject } from '../../kube/kube-object.ts';
 import { configMaps, secrets } from '../../kube/resource.ts';
 import type { SecretFlag } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
 import { at, Forbidden, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { KeyRef, Source } from '../../controller/observe/container.ts';
+import type * as k8s from '../../kube/models.ts';
 
 export interface ResolvedValue<S extends Source = Source> {
   readonly source: S;
@@ -21,7 +21,7 @@ export class ValueReader {
   readonly #api: Pick<Api, 'find'>;
   readonly #namespace: string;
   readonly #mayUseSecrets: boolean;
-  readonly #objects = new Map<string, Promise<KubeObject | undefined>>();
+  readonly #objects = new Map<string, Promise<k8s.Secret | k8s.ConfigMap | undefined>>();
 
   constructor(api: Pick<Api, 'find'>, namespace: string, mayUseSecrets: boolean) {
     this.#api = api;
@@ -75,7 +75,7 @@ export class ValueReader {
   }
 
   /** Undefined if it does not exist or may not be read. */
-  async configMap(name: string): Promise<KubeObject | undefined> {
+  async configMap(name: string): Promise<k8s.ConfigMap | undefined> {
     return this.#object({ kind: 'ConfigMap', name }).catch((error: unknown) => {
       if (!(error instanceof Forbidden)) throw error;
       this.unreadSettings.add(`${error.message} Its settings are ignored: pass --scheme and --port if it sets them.`);
@@ -107,7 +107,7 @@ export class ValueReader {
     );
   }
 
-  async #object({ kind, name }: Omit<KeyRef, 'key'>): Promise<KubeObject | undefined> {
+  async #object({ kind, name }: Omit<KeyRef, 'key'>): Promise<k8s.Secret | k8s.ConfigMap | undefined> {
     const id = `${kind}/${name}`;
     const resource = kind === 'Secret' ? secrets : configMaps;
     const object = this.#objects.get(id) ?? this.#api.find(resource, { namespace: this.#namespace, name });

@@ -2,11 +2,12 @@ import { stores, storeTypes } from '../../api/stores.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { serverEvidence, servers } from '../../controller/observe/servers.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
 import { CommandError } from '../io/outcome.ts';
 import { at, textAt } from '../kube/api.ts';
 import { Container } from '../../controller/observe/container.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { Hints } from './hints.ts';
 import { withSiblings } from './siblings.ts';
 import { profiles } from './stores.ts';
@@ -16,7 +17,7 @@ import type { ValueReader } from './values.ts';
 export interface Workload {
   readonly set: CachedSet;
   readonly type: StoreType;
-  readonly podSpec: unknown;
+  readonly podSpec: k8s.PodSpec | undefined;
   readonly container: Container;
   readonly hints: Hints;
   /** The object that controls the StatefulSet, such as `EtcdCluster main`. */
@@ -27,7 +28,10 @@ export interface Workload {
 export type Group = readonly [Workload, ...Workload[]];
 
 /** Every Raft cluster among these StatefulSets. Those that one of `raftClusters` lists together form one. */
-export function groupsIn(objects: readonly KubeObject[], raftClusters: readonly KubeObject[] = []): readonly Group[] {
+export function groupsIn(
+  objects: readonly k8s.StatefulSet[],
+  raftClusters: readonly RaftClusterObject[] = [],
+): readonly Group[] {
   const workloads = objects.flatMap((object) => workloadOf(object) ?? []);
   const byNamespace = Map.groupBy(workloads, ({ set }) => set.namespace);
   const managers = Map.groupBy(raftClusters, ({ metadata }) => metadata.namespace);
@@ -45,10 +49,10 @@ export function groupsIn(objects: readonly KubeObject[], raftClusters: readonly 
 
 /** The named StatefulSets of a namespace with their siblings. `type` overrides what they are recognised as. */
 export function groupOf(
-  objects: readonly KubeObject[],
+  objects: readonly k8s.StatefulSet[],
   { namespace, names }: { readonly namespace: string; readonly names: readonly string[] },
   type: StoreType | undefined,
-  raftClusters: readonly KubeObject[] = [],
+  raftClusters: readonly RaftClusterObject[] = [],
 ): Group {
   const named = names.map((name) => {
     const object = objects.find(({ metadata }) => metadata.name === name);
@@ -70,12 +74,12 @@ export function groupOf(
   throw new CommandError(`The StatefulSets do not form one Raft cluster: ${found}.`);
 }
 
-function alternatives(objects: readonly KubeObject[]): string {
+function alternatives(objects: readonly k8s.StatefulSet[]): string {
   const names = groupsIn(objects).map(([{ set }]) => `sts/${set.name}`);
   return names.length > 0 ? ` Stores there: ${names.join(', ')}.` : ' To find stores, run `kubectl raft scan -A`.';
 }
 
-function workloadOf(object: KubeObject, forced?: StoreType): Workload | undefined {
+function workloadOf(object: k8s.StatefulSet, forced?: StoreType): Workload | undefined {
   const podSpec = at(object, 'spec', 'template', 'spec');
   const containers = Container.allIn(podSpec);
   const matches = containers.flatMap((container) =>

@@ -1,13 +1,16 @@
 import { manualManager } from '../../api/manual-change.ts';
 import { createHttpClient } from '../../http/client.ts';
+import { bodyOf } from '../../kube/body.ts';
+import type { Exact, Patch, Writable } from '../../kube/body.ts';
 import { KubeClient } from '../../kube/kube-client.ts';
-import type { ObjectKey, PatchOptions, Preconditions, Selection, Writable } from '../../kube/kube-client.ts';
+import type { ObjectKey, PatchOptions, Preconditions, Selection } from '../../kube/kube-client.ts';
 import type { KubeConnection } from '../../kube/kube-config.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import { field } from '../../kube/kube-object.ts';
+import { field, received } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { KubeTransport } from '../../kube/kube-transport.ts';
 import type { KubeRequest } from '../../kube/kube-transport.ts';
+import type * as k8s from '../../kube/models.ts';
 import { pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -62,12 +65,12 @@ export class Api {
   }
 
   /** Throws `KubeError` for any failure, a denial included. */
-  async get(resource: Resource, key: ObjectKey): Promise<KubeObject> {
+  async get<T extends KubeObject>(resource: Resource<T>, key: ObjectKey): Promise<T> {
     return this.#call('read', async (options) => this.#client.get(resource, key, options));
   }
 
   /** Undefined if the object does not exist, or its kind is not installed. */
-  async find(resource: Resource, key: ObjectKey): Promise<KubeObject | undefined> {
+  async find<T extends KubeObject>(resource: Resource<T>, key: ObjectKey): Promise<T | undefined> {
     try {
       return await this.get(resource, key);
     } catch (error) {
@@ -76,8 +79,8 @@ export class Api {
     }
   }
 
-  async list(resource: Resource, selection: Selection): Promise<readonly KubeObject[]> {
-    const items: KubeObject[] = [];
+  async list<T extends KubeObject>(resource: Resource<T>, selection: Selection): Promise<readonly T[]> {
+    const items: T[] = [];
     let from: string | undefined;
     try {
       do {
@@ -103,8 +106,11 @@ export class Api {
     }
   }
 
-  async create(resource: Resource, object: Writable): Promise<KubeObject> {
-    return this.#call('write', async (options) => this.#client.create(resource, object, options)).catch(
+  async create<T extends KubeObject, Body extends Writable<T>>(
+    resource: Resource<T>,
+    object: Exact<Body, Writable<T>>,
+  ): Promise<T> {
+    return this.#call('write', async (options) => this.#client.create<T, Body>(resource, object, options)).catch(
       (error: unknown) => {
         throw translateError(error, { verb: 'create', resource, namespace: object.metadata.namespace });
       },
@@ -112,18 +118,32 @@ export class Api {
   }
 
   /** A JSON merge patch. */
-  async patch(resource: Resource, key: ObjectKey, patch: object): Promise<KubeObject> {
-    return this.#patch(resource, key, patch, { fieldManager: manualManager });
+  async patch<T extends KubeObject, Body extends Patch<T>>(
+    resource: Resource<T>,
+    key: ObjectKey,
+    patch: Exact<Body, Patch<T>>,
+  ): Promise<T> {
+    return this.#patch<T, Body>(resource, key, patch, { fieldManager: manualManager });
   }
 
   /** A server-side apply. It fails if it would change a field of another manager. */
-  async apply(resource: Resource, key: ObjectKey, object: object, fieldManager: string): Promise<KubeObject> {
-    return this.#patch(resource, key, object, { fieldManager, isApply: true });
+  async apply<T extends KubeObject, Body extends Patch<T>>(
+    resource: Resource<T>,
+    key: ObjectKey,
+    object: Exact<Body, Patch<T>>,
+    fieldManager: string,
+  ): Promise<T> {
+    return this.#patch<T, Body>(resource, key, object, { fieldManager, isApply: true });
   }
 
-  async #patch(resource: Resource, key: ObjectKey, patch: object, how: PatchOptions): Promise<KubeObject> {
+  async #patch<T extends KubeObject, Body extends Patch<T>>(
+    resource: Resource<T>,
+    key: ObjectKey,
+    patch: Exact<Body, Patch<T>>,
+    how: PatchOptions,
+  ): Promise<T> {
     return this.#call('write', async (options) =>
-      this.#client.patch(resource, key, patch, { ...options, ...how }),
+      this.#client.patch<T, Body>(resource, key, patch, { ...options, ...how }),
     ).catch((error: unknown) => {
       throw translateError(error, { verb: 'patch', resource, ...key });
     });
@@ -149,7 +169,8 @@ export class Api {
 
   /** Such as `v1.34.1-eks-1`. */
   async version(): Promise<string> {
-    return String(field(await this.#send({ what: 'GET version', method: 'GET', path: '/version' }), 'gitVersion'));
+    const info = await this.#send({ what: 'GET version', method: 'GET', path: '/version' });
+    return String(field(received<k8s.VersionInfo>(info), 'gitVersion'));
   }
 
   /** Whether `account` (default: the current user) has the permission. The API server does not store access reviews. */
@@ -169,11 +190,11 @@ export class Api {
       method: 'POST',
       path: `/apis/${reviews.group}/v1/${reviews.plural}`,
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ apiVersion: `${reviews.group}/v1`, kind, spec }),
+      body: JSON.stringify(bodyOf<k8s.SubjectAccessReview>()({ apiVersion: `${reviews.group}/v1`, kind, spec })),
     }).catch((error: unknown) => {
       throw translateError(error, { verb: 'create', resource: { ...reviews, namespaced: false } });
     });
-    return field(field(review, 'status'), 'allowed') === true;
+    return field(field(received<k8s.SubjectAccessReview>(review), 'status'), 'allowed') === true;
   }
 
   async #send(request: Omit<KubeRequest, 'timeout'>): Promise<unknown> {

@@ -2,14 +2,14 @@ import { projectPod } from '../../controller/cache/projections.ts';
 import type { CachedPod, CachedSet } from '../../controller/cache/projections.ts';
 import { hasNeverRun } from '../../controller/observe/pod-storage.ts';
 import { field } from '../../kube/kube-object.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { pods } from '../../kube/resource.ts';
 import { at, listAt, textAt } from './api.ts';
 import type { Api } from './api.ts';
 
 export interface Pod extends CachedPod {
-  readonly spec: unknown;
-  readonly status?: unknown;
+  readonly spec: k8s.PodSpec | undefined;
+  readonly status?: k8s.PodStatus | undefined;
   readonly hasNeverRun: boolean;
   /** As in the STATUS column of `kubectl get pods`. */
   readonly phase: string;
@@ -43,7 +43,7 @@ export function snapshotOf(namespace: string, sets: readonly CachedSet[], all: S
   return { namespace, sets: new Map(sets.map((set) => [set.name, set])), pods: all };
 }
 
-function phaseOf(pod: KubeObject): string {
+function phaseOf(pod: k8s.Pod): string {
   if (pod.metadata.deletionTimestamp !== undefined) return 'Terminating';
   const reasons = listAt(pod, 'status', 'containerStatuses').map((each) => {
     const hasFailed = at(each, 'state', 'terminated', 'exitCode') !== 0;

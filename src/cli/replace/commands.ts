@@ -1,6 +1,8 @@
 import { allowDeletionCommand } from '../../api/deletion-guard.ts';
 import { manualManager } from '../../api/manual-change.ts';
 import { sh } from '../../api/shell.ts';
+import type { Patch } from '../../kube/body.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { Procedure } from './procedure.ts';
 import { holdFinalizer } from './subject.ts';
 import type { Subject } from './subject.ts';
@@ -13,7 +15,9 @@ export function commandsFor(subject: Subject, procedure: Procedure): readonly st
   const { pod, volumes, isStranded, isHeld } = subject;
   const { preparation = [], removal = [], completion = [] } = procedure;
   const { namespace, name } = pod;
-  const patchPod = (metadata: object) =>
+  const patchPod = (
+    metadata: Pick<k8s.Metadata, 'finalizers'> | { '$deleteFromPrimitiveList/finalizers': readonly string[] },
+  ) =>
     sh`kubectl patch pod ${name} -n ${namespace} --field-manager=${manualManager} -p ${JSON.stringify({ metadata })}`;
   const deletePod = (...flags: readonly string[]) => [
     // The guard does not check a pod that is terminating already.
@@ -43,6 +47,8 @@ export function commandsFor(subject: Subject, procedure: Procedure): readonly st
 }
 
 function retainCommand(volume: string): string {
-  const patch = JSON.stringify({ spec: { persistentVolumeReclaimPolicy: 'Retain' } });
+  const patch = JSON.stringify({
+    spec: { persistentVolumeReclaimPolicy: 'Retain' },
+  } satisfies Patch<k8s.PersistentVolume>);
   return sh`kubectl patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
 }

@@ -1,9 +1,8 @@
 /** Reads everything on which the replacement of one pod's member depends. */
 import { someOf } from '../../api/text.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
-import { pods } from '../../kube/resource.ts';
-import type { Resource } from '../../kube/resource.ts';
+import type * as k8s from '../../kube/models.ts';
+import { nodes, pods } from '../../kube/resource.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { Member, ReplicaPlacement } from '../../membership/model/evidence.ts';
@@ -112,12 +111,10 @@ function locate(name: string, { discovered: { group }, snapshot }: Inspection) {
 const confirmationMargin = 30_000;
 
 /** `deletionTimestamp` includes the grace period, which becomes 0 once the kubelet has stopped the pod. */
-function isOverdue(pod: KubeObject, now: number): boolean {
+function isOverdue(pod: k8s.Pod, now: number): boolean {
   const deadline = parseTime(pod.metadata.deletionTimestamp ?? '') ?? Infinity;
   return now > deadline + confirmationMargin && at(pod, 'metadata', 'deletionGracePeriodSeconds') !== 0;
 }
-
-const nodes: Resource = { group: '', version: 'v1', plural: 'nodes', namespaced: false };
 
 /** False without the permission to read nodes. The pod is then forced only once its deletion is overdue. */
 async function readNodeDown(api: Api, name: string | undefined): Promise<boolean> {

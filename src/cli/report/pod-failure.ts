@@ -1,6 +1,7 @@
 /** What the scheduler and the kubelet say about a pod whose store is not running. */
 import { sh } from '../../api/shell.ts';
 import { isContainerCrashLooping } from '../../controller/cache/projections.ts';
+import type * as k8s from '../../kube/models.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { nodeLost } from '../../membership/model/pod-problem.ts';
 import type { Settings } from '../../membership/model/settings.ts';
@@ -89,7 +90,7 @@ export function describePodFailure({ cause, details }: PodFailure, message = '')
 }
 
 /** If no container declares the port, any of them may be the store. */
-function serverStatuses({ spec, status }: Pod, adminPort: number): readonly unknown[] {
+function serverStatuses({ spec, status }: Pod, adminPort: number): readonly k8s.ContainerStatus[] {
   const server = listAt(spec, 'containers').find((container) =>
     listAt(container, 'ports').some((port) => at(port, 'containerPort') === adminPort),
   );
@@ -97,14 +98,14 @@ function serverStatuses({ spec, status }: Pod, adminPort: number): readonly unkn
 }
 
 /** A container that waits for its turn has not failed. One that crash-loops also runs for moments. */
-function hasFailed(container: unknown): boolean {
+function hasFailed(container: k8s.ContainerStatus): boolean {
   const waiting = textAt(container, 'state', 'waiting', 'reason');
   if (waiting !== undefined) return !['ContainerCreating', 'PodInitializing'].includes(waiting);
   return at(container, 'state', 'terminated') !== undefined || isContainerCrashLooping(container);
 }
 
 /** ` (Unschedulable): 0/3 nodes are available.` */
-function reasonIn(state: unknown): string {
+function reasonIn(state: Pick<k8s.PodCondition, 'reason' | 'message'> | undefined): string {
   const [reason, message] = [textAt(state, 'reason'), textAt(state, 'message')];
   // The scheduler appends an account of every node that preemption would not free.
   const text = message?.replace(/,? *preemption: .*/s, '').replace(/[.\s]+$/, '');

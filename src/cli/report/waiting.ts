@@ -1,11 +1,9 @@
 /** What waits for the disruption guard. A refused eviction leaves no trace, so a drain is recognized by its node. */
 import { someOf } from '../../api/text.ts';
-import type { Resource } from '../../kube/resource.ts';
+import { nodes } from '../../kube/resource.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Report } from './report.ts';
-
-const nodes: Resource = { group: '', version: 'v1', plural: 'nodes', namespaced: false };
 
 /** Node autoscalers set these instead of cordoning. */
 const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted']);

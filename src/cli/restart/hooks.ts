@@ -1,4 +1,5 @@
 import { someOf } from '../../api/text.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { Workload } from '../discover/workloads.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Pod } from '../kube/snapshot.ts';
@@ -23,7 +24,7 @@ export function hookWarnings(pods: readonly Pod[], group: readonly Workload[]): 
 const removal = /\bmember[\s/]+remove\b|\b(?:remove-peer|peer-remove)\b|\/remove\b|(?<![a-z])DELETE\b/;
 
 /** Never quotes a whole command, which may contain a password. */
-function hooksIn(podSpec: unknown, server: string | undefined): readonly string[] {
+function hooksIn(podSpec: k8s.PodSpec | undefined, server: string | undefined): readonly string[] {
   const containers = [...listAt(podSpec, 'containers'), ...listAt(podSpec, 'initContainers')];
   const own = containers.find((each) => at(each, 'name') === server);
   return containers.flatMap((container) => {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { leases } from '../../kube/resource.ts';
 import { formatMicroTime, formatTime, parseTime } from '../../ports/wall-time.ts';
 import { Refusal } from '../io/outcome.ts';
@@ -87,11 +87,11 @@ export class RestartLease {
     else await api.patch(leases, this.#key, { metadata: { resourceVersion }, spec: { holderIdentity: null } });
   }
 
-  async #find(): Promise<KubeObject | undefined> {
+  async #find(): Promise<k8s.Lease | undefined> {
     return this.#session.api.find(leases, this.#key);
   }
 
-  async #hold(lease: KubeObject | undefined): Promise<void> {
+  async #hold(lease: k8s.Lease | undefined): Promise<void> {
     const { api, clock } = this.#session;
     const { wall } = clock.now();
     const renewTime = formatMicroTime(wall);
@@ -117,6 +117,6 @@ export class RestartLease {
   }
 }
 
-function holderOf(lease: KubeObject | undefined): string | undefined {
+function holderOf(lease: k8s.Lease | undefined): string | undefined {
   return textAt(lease, 'spec', 'holderIdentity');
 }

@@ -4,6 +4,7 @@ import { Container } from '../../controller/observe/container.ts';
 import { dataPathsOf, locateData } from '../../controller/observe/data-location.ts';
 import type { LocateData } from '../../controller/observe/data-location.ts';
 import { storageOf } from '../../controller/observe/pod-storage.ts';
+import type * as k8s from '../../kube/models.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { configuredDataDirectory } from '../discover/data-directory.ts';
@@ -21,7 +22,7 @@ export async function readStorage(
 ): Promise<PodStorage> {
   const { type, set, podSpec, container } = workload;
   const store: Store = stores[type];
-  const pathsIn = (spec: unknown, named?: string) => {
+  const pathsIn = (spec: k8s.PodSpec | undefined, named?: string) => {
     const server = Container.allIn(spec).find(({ name }) => name === container.name);
     // The template may have renamed the container.
     return server ? dataPathsOf(type, server, named) : locateData(type)(spec);
@@ -29,7 +30,7 @@ export async function readStorage(
   const [ofPod, ofTemplate] = await Promise.all(
     [pod.spec, podSpec].map(async (spec) => configuredDataDirectory(api, workload, spec)),
   );
-  const configuredIn = (spec: unknown) => (spec === podSpec ? ofTemplate : ofPod);
+  const configuredIn = (spec: k8s.PodSpec | undefined) => (spec === podSpec ? ofTemplate : ofPod);
   // `--data-dir` applies to the pod and to the template, so it would hide that they differ.
   const [current, next] = [pod.spec, podSpec].map((spec) => pathsIn(spec, configuredIn(spec))?.[0]?.path);
   const isMoved = current !== undefined && next !== undefined && current !== next;

@@ -4,6 +4,7 @@ import { rolloutPolicyName } from '../../api/disruption-guard.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { admissionPolicies, admissionPolicyBindings, podDisruptionBudgets } from '../../kube/resource.ts';
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
@@ -41,7 +42,7 @@ interface Matched {
 /** Watches PodDisruptionBudgets and PVCs, but only once a RaftCluster needs them, because the RBAC permission is optional. */
 export class BudgetWatch implements BudgetSource {
   readonly #options: BudgetWatchOptions;
-  readonly #reflector: Reflector<CachedBudget>;
+  readonly #reflector: Reflector<CachedBudget, k8s.PodDisruptionBudget>;
   readonly #policy: PolicyProbe;
   readonly #pvcs: PvcWatch;
   /** By namespace, until one of its budgets changes. Otherwise every poll would match every budget against every pod. */

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { budgetNameOf, disruptionGuardKey } from '../../api/disruption-guard.ts';
 import { group, kind, version } from '../../api/raftcluster.ts';
-import type { Writable } from '../../kube/kube-client.ts';
 import type { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
-import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
+import type { Identified } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { Budget, BudgetFacts, KnownBudgets, OwnBudget } from '../../membership/model/budget.ts';
 import { matchesSelector, podNameLabel, unpackLabels } from '../cache/labels.ts';
 import type { CachedCluster, CachedPod } from '../cache/projections.ts';
@@ -14,7 +14,7 @@ import type { CachedCluster, CachedPod } from '../cache/projections.ts';
 export interface CachedBudget extends Identified {
   /** UID of the RaftCluster that controls it. */
   readonly ownerUid: string | undefined;
-  readonly selector: unknown;
+  readonly selector: k8s.LabelSelector | undefined;
   readonly expectedPods: number;
   readonly desiredHealthy: number;
   /** Its `unhealthyPodEvictionPolicy` is AlwaysAllow. */
@@ -26,10 +26,11 @@ export interface CachedBudget extends Identified {
 /** A selector cannot name UIDs. This annotation distinguishes a verified pod from a later one with the same name. */
 const podUidsAnnotation = 'raftcluster.dev/pod-uids';
 
-export function projectBudget(object: KubeObject): CachedBudget {
+export function projectBudget(object: k8s.PodDisruptionBudget): CachedBudget {
   const { name, namespace = '', uid, resourceVersion, generation, ownerReferences = [] } = object.metadata;
   const status = field(object, 'status');
-  const count = (key: string): number => Number(field(status, key) ?? 0);
+  const count = (key: 'currentHealthy' | 'desiredHealthy' | 'expectedPods' | 'observedGeneration'): number =>
+    field(status, key) ?? 0;
   // An eviction that was granted shows in disruptedPods first, and in currentHealthy only later.
   const healthy = count('currentHealthy') - Object.keys(field(status, 'disruptedPods') ?? {}).length;
   return {
@@ -47,7 +48,7 @@ export function projectBudget(object: KubeObject): CachedBudget {
 }
 
 /** The object for `budget`. With `existing`, it replaces that version only, and keeps the metadata that others added. */
-export function budgetObject(owner: Identified, budget: Budget, existing?: ObjectMeta): Writable {
+export function budgetObject(owner: Identified, budget: Budget, existing?: k8s.StoredMetadata) {
   const { namespace, name, uid } = owner;
   const uids = [...budget.pods].map((pod) => pod.join('=')).toSorted();
   return {
@@ -70,7 +71,7 @@ function specOf({ pods, minAvailable, labels }: Budget) {
   return {
     minAvailable: storedMinAvailable(minAvailable, pods.size),
     selector: {
-      ...(labels !== '' && { matchLabels: Object.fromEntries(pairs.map(([key = '', value]) => [key, value])) }),
+      ...(labels !== '' && { matchLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])) }),
       matchExpressions: [{ key: podNameLabel, operator: 'In', values: [...pods.keys()].toSorted() }],
     },
     // A pod that is not Ready may still be a voter that quorum needs.
@@ -86,7 +87,7 @@ export function storedMinAvailable(minAvailable: number, selected: number): numb
   return minAvailable >= selected ? minAvailable + 1 : minAvailable;
 }
 
-function budgetIn(object: KubeObject): Budget {
+function budgetIn(object: k8s.PodDisruptionBudget): Budget {
   const entries = object.metadata.annotations?.[podUidsAnnotation]?.split(',') ?? [];
   const pods = new Map(entries.map((entry) => entry.split('=')).map(([name = '', uid = '']) => [name, uid]));
   const spec = field(object, 'spec');

@@ -1,4 +1,5 @@
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import type { ReflectorOptions } from '../../kube/watch/reflector.ts';
@@ -13,7 +14,7 @@ interface PvcWatchOptions extends Pick<ReflectorOptions<Identified>, 'client' | 
 
 /** Watches PVCs, and keeps only those that are being deleted. Nothing on a pod shows that its next restart loses its volume. */
 export class PvcWatch {
-  readonly #reflector: Reflector<Identified>;
+  readonly #reflector: Reflector<Identified, k8s.PersistentVolumeClaim>;
 
   constructor({ client, clock, random, log, namespace, onChange }: PvcWatchOptions) {
     this.#reflector = new Reflector({

@@ -1,5 +1,6 @@
 import { intern } from '../../api/recent-cache.ts';
-import { field } from '../../kube/kube-object.ts';
+import { field, listAt } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 
 /** The StatefulSet controller sets these on every pod that it creates. */
 export const podNameLabel = 'statefulset.kubernetes.io/pod-name';
@@ -19,33 +20,34 @@ export function unpackLabels(pod: string, packed: string): ReadonlyMap<string, u
 }
 
 /** Follows policy/v1: an absent selector matches no pod, and an empty one matches every pod. */
-export function matchesSelector(selector: unknown, labels: ReadonlyMap<string, unknown>): boolean {
+export function matchesSelector(
+  selector: k8s.LabelSelector | null | undefined,
+  labels: ReadonlyMap<string, unknown>,
+): boolean {
   if (selector === undefined || selector === null) return false;
-  const expressions = field(selector, 'matchExpressions');
   return (
     Object.entries(field(selector, 'matchLabels') ?? {}).every(([key, value]) => labels.get(key) === value) &&
-    (!Array.isArray(expressions) || expressions.every((requirement) => meets(requirement, labels)))
+    listAt(selector, 'matchExpressions').every((requirement) => meets(requirement, labels))
   );
 }
 
-function meets(requirement: unknown, labels: ReadonlyMap<string, unknown>): boolean {
-  const [key, operator, values] = ['key', 'operator', 'values'].map((name) => field(requirement, name));
+function meets(requirement: k8s.LabelSelectorRequirement, labels: ReadonlyMap<string, unknown>): boolean {
+  const [key, operator] = [field(requirement, 'key'), field(requirement, 'operator')];
   const value = labels.get(String(key));
-  const isListed = Array.isArray(values) && values.includes(value);
+  const isListed = listAt(requirement, 'values').some((each) => each === value);
   if (operator === 'In' || operator === 'NotIn') return isListed === (operator === 'In');
   return (value !== undefined) === (operator === 'Exists');
 }
 
 /** Formats a label selector for `kubectl get --selector`. Empty if there is none. */
-export function selectorText(selector: unknown): string {
-  const labels = Object.entries(field(selector, 'matchLabels') ?? {}).map(([key, value]) => `${key}=${String(value)}`);
-  const expressions = field(selector, 'matchExpressions');
-  return [...labels, ...(Array.isArray(expressions) ? expressions.map(requirementText) : [])].join(',');
+export function selectorText(selector: k8s.LabelSelector | undefined): string {
+  const labels = Object.entries(field(selector, 'matchLabels') ?? {}).map(([key, value]) => `${key}=${value}`);
+  return [...labels, ...listAt(selector, 'matchExpressions').map(requirementText)].join(',');
 }
 
-function requirementText(requirement: unknown): string {
-  const [key, operator, values] = ['key', 'operator', 'values'].map((name) => field(requirement, name));
-  const list = Array.isArray(values) ? `(${values.join(',')})` : '()';
+function requirementText(requirement: k8s.LabelSelectorRequirement): string {
+  const [key, operator] = [field(requirement, 'key'), field(requirement, 'operator')];
+  const list = `(${listAt(requirement, 'values').join(',')})`;
   switch (operator) {
     case 'In':
       return `${String(key)} in ${list}`;

@@ -1,15 +1,16 @@
 import { field } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { crashLoop, nodeLost, unschedulable } from '../../membership/model/pod-problem.ts';
 import { listIn } from './pod-template.ts';
 
 /** See `PodFacts.problem`. */
-export function problemIn(podStatus: unknown): string | undefined {
+export function problemIn(podStatus: k8s.PodStatus | undefined): string | undefined {
   const phase = field(podStatus, 'phase');
   if (phase === 'Failed' || phase === 'Succeeded') return reasonIn(podStatus) ?? phase;
   const scheduled = conditionIn(podStatus, 'PodScheduled');
   if (field(scheduled, 'status') === 'False') return reasonIn(scheduled) ?? unschedulable;
   if (isOnLostNode(podStatus)) return nodeLost;
-  return ['initContainerStatuses', 'containerStatuses']
+  return (['initContainerStatuses', 'containerStatuses'] as const)
     .flatMap((name) => listIn(field(podStatus, name)))
     .map(containerProblem)
     .find((problem) => problem !== undefined);
@@ -19,7 +20,7 @@ export function problemIn(podStatus: unknown): string | undefined {
  * The node controller marks the pods of a node that is not Ready by their Ready condition alone. The kubelet leaves
  * ContainersReady True only for a readiness gate, and says so.
  */
-function isOnLostNode(podStatus: unknown): boolean {
+function isOnLostNode(podStatus: k8s.PodStatus | undefined): boolean {
   if (reasonIn(podStatus) === nodeLost) return true;
   const ready = conditionIn(podStatus, 'Ready');
   return (
@@ -30,7 +31,7 @@ function isOnLostNode(podStatus: unknown): boolean {
 }
 
 /** The kubelet alternates between the reasons for one problem. A single name keeps the status from changing with it. */
-function containerProblem(container: unknown): string | undefined {
+function containerProblem(container: k8s.ContainerStatus): string | undefined {
   const state = field(container, 'state');
   const exit = field(state, 'terminated');
   if (exit !== undefined && field(exit, 'exitCode') !== 0) return crashLoop;
@@ -39,12 +40,12 @@ function containerProblem(container: unknown): string | undefined {
   return reason === 'ErrImagePull' ? 'ImagePullBackOff' : reason;
 }
 
-function conditionIn(podStatus: unknown, type: string): unknown {
+function conditionIn(podStatus: k8s.PodStatus | undefined, type: string): k8s.PodCondition | undefined {
   return listIn(field(podStatus, 'conditions')).find((condition) => field(condition, 'type') === type);
 }
 
 /** Only a single word enters messages. */
-function reasonIn(state: unknown): string | undefined {
+function reasonIn(state: Pick<k8s.PodCondition, 'reason'> | undefined): string | undefined {
   const reason = field(state, 'reason');
   return typeof reason === 'string' && /^[A-Za-z]{1,64}$/.test(reason) ? reason : undefined;
 }

@@ -1,6 +1,7 @@
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { field } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { Startup } from '../../membership/model/startup.ts';
 import type { ContainerSpec } from '../../stores/common/driver.ts';
 import { containerReaders } from '../../stores/drivers.ts';
@@ -9,7 +10,7 @@ import { containerReaders } from '../../stores/drivers.ts';
  * How the pods of this spec start their store, if the spec shows it. StatefulSets are cached before any RaftCluster names
  * them, so the store is recognised by its container. Only member names are kept: arguments and variables may hold secrets.
  */
-export function startupIn(podSpec: unknown): Startup | undefined {
+export function startupIn(podSpec: k8s.PodSpec | undefined): Startup | undefined {
   return listIn(field(podSpec, 'containers'))
     .flatMap((container) => containerReaders.map(({ startupOf }) => startupOf(specOf(container))))
     .find((startup) => startup !== undefined);
@@ -18,7 +19,7 @@ export function startupIn(podSpec: unknown): Startup | undefined {
 const seedsVariables = Object.values<Store>(stores).flatMap(({ seedsVariable }) => seedsVariable ?? []);
 
 /** The addresses through which the pods of this spec join their cluster. Empty if the spec shows none. */
-export function seedsIn(podSpec: unknown): readonly string[] {
+export function seedsIn(podSpec: k8s.PodSpec | undefined): readonly string[] {
   return listIn(field(podSpec, 'containers'))
     .flatMap((container) => seedsVariables.flatMap((name) => specOf(container).env.get(name) ?? []))
     .flatMap((list) => list.split(/[\s,]+/))
@@ -26,11 +27,11 @@ export function seedsIn(podSpec: unknown): readonly string[] {
 }
 
 /** Whether the container is recognised as the store's server. */
-export function isStoreContainer(container: unknown): boolean {
+export function isStoreContainer(container: k8s.Container): boolean {
   return containerReaders.some(({ runsStore }) => runsStore(specOf(container)));
 }
 
-export function specOf(container: unknown): ContainerSpec {
+export function specOf(container: k8s.Container): ContainerSpec {
   const env = new Map<string, string>();
   for (const variable of listIn(field(container, 'env'))) {
     const [name, value] = [String(field(variable, 'name')), field(variable, 'value')];
@@ -58,7 +59,7 @@ function expand(text: string, env: ReadonlyMap<string, string>): string {
   });
 }
 
-/** The elements of an untyped list field. Empty if it is not a list. */
-export function listIn(value: unknown): readonly object[] {
-  return Array.isArray(value) ? (value as readonly object[]) : [];
+/** The elements of a list field. Empty if it is not a list. */
+export function listIn<Item>(value: readonly Item[] | undefined): readonly Item[] {
+  return Array.isArray(value) ? (value as readonly Item[]) : [];
 }

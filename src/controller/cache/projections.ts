@@ -5,8 +5,9 @@ import { clipped } from '../../api/limits.ts';
 import { manualManager } from '../../api/manual-change.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { intern } from '../../api/recent-cache.ts';
-import { field } from '../../kube/kube-object.ts';
-import type { Identified, KubeObject, ObjectMeta } from '../../kube/kube-object.ts';
+import { field, jsonField, listAt } from '../../kube/kube-object.ts';
+import type { Identified, KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { packLabels, selectorText } from './labels.ts';
@@ -50,7 +51,7 @@ export function isReadable(cluster: CachedCluster): cluster is ReadableCluster {
   return !('invalid' in cluster.spec) && !('invalid' in cluster.status);
 }
 
-export function projectSet(object: KubeObject): CachedSet {
+export function projectSet(object: k8s.StatefulSet): CachedSet {
   const { name, namespace = '', uid, resourceVersion, generation = 0, deletionTimestamp } = object.metadata;
   const spec = field(object, 'spec');
   const status = field(object, 'status');
@@ -84,7 +85,7 @@ export function projectSet(object: KubeObject): CachedSet {
     }),
     partition: numberOr(field(field(strategy, 'rollingUpdate'), 'partition'), 0),
     revision: textOr(field(status, 'updateRevision'), undefined),
-    claims: claimTemplateNames(field(spec, 'volumeClaimTemplates')),
+    claims: claimTemplateNames(object),
     ...(field(field(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenScaled') === 'Delete' && {
       deletesClaims: true,
     }),
@@ -96,13 +97,13 @@ export function projectSet(object: KubeObject): CachedSet {
   };
 }
 
-function bypassRequestOf(object: unknown): string | [] {
+function bypassRequestOf(object: k8s.StatefulSet | k8s.PodTemplate | undefined): string | [] {
   const value = textOr(field(field(field(object, 'metadata'), 'annotations'), bypassKey), undefined);
   return value === undefined ? [] : clipped(value);
 }
 
 /** Without `isDataOnPvc`, every `emptyDir` is taken to hold data. */
-export function projectPod(object: KubeObject, isDataOnPvc?: (podSpec: unknown) => boolean): CachedPod {
+export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec | undefined) => boolean): CachedPod {
   const {
     name,
     namespace = '',
@@ -114,7 +115,7 @@ export function projectPod(object: KubeObject, isDataOnPvc?: (podSpec: unknown) 
   } = object.metadata;
   const owner = ownerReferences.find(({ controller, kind }) => controller === true && kind === 'StatefulSet');
   // A pod that has ended keeps its IP in the status, while the address may already belong to another pod.
-  const ip = hasEnded(field(object, 'status')) ? null : field(field(object, 'status'), 'podIP');
+  const ip = hasEnded(field(object, 'status')) ? undefined : field(field(object, 'status'), 'podIP');
   const stopped = stoppedContainers(object);
   const problem = problemIn(field(object, 'status'));
   const startedAt = latestStart(field(object, 'status'));
@@ -135,7 +136,7 @@ export function projectPod(object: KubeObject, isDataOnPvc?: (podSpec: unknown) 
     labels: packLabels(labels),
     pvcVolumes: intern(pvcVolumesOf(field(object, 'spec')).join(',')),
     ...(hasEmptyDir(field(object, 'spec')) && isDataOnPvc?.(field(object, 'spec')) !== true && { hasEmptyDir: true }),
-    ready: isReady(field(field(object, 'status'), 'conditions')),
+    ready: isReady(field(object, 'status')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
@@ -144,22 +145,22 @@ export function projectPod(object: KubeObject, isDataOnPvc?: (podSpec: unknown) 
 }
 
 /** 0 if no container runs. */
-function latestStart(status: unknown): number {
+function latestStart(status: k8s.PodStatus | undefined): number {
   const running = listIn(field(status, 'containerStatuses')).map((each) => field(field(each, 'state'), 'running'));
-  return Math.max(0, ...running.map((each) => timeIn(each, 'startedAt') ?? 0));
+  return Math.max(0, ...running.map((each) => timeOf(field(each, 'startedAt')) ?? 0));
 }
 
-function hasEmptyDir(podSpec: unknown): boolean {
+function hasEmptyDir(podSpec: k8s.PodSpec | undefined): boolean {
   return listIn(field(podSpec, 'volumes')).some((volume) => field(volume, 'emptyDir') !== undefined);
 }
 
-function pvcVolumesOf(podSpec: unknown): readonly string[] {
+function pvcVolumesOf(podSpec: k8s.PodSpec | undefined): readonly string[] {
   return listIn(field(podSpec, 'volumes'))
     .filter((volume) => field(volume, 'persistentVolumeClaim') !== undefined)
     .map((volume) => String(field(volume, 'name')));
 }
 
-function sharedOr<T>(value: unknown, otherwise: T): string | T {
+function sharedOr<T>(value: string | undefined, otherwise: T): string | T {
   return typeof value === 'string' && value !== '' ? intern(value) : otherwise;
 }
 
@@ -167,35 +168,34 @@ function sharedOr<T>(value: unknown, otherwise: T): string | T {
  * Follows the StatefulSet controller's `getStatefulSetMaxUnavailable`: a percentage of `replicas` is rounded down, and
  * the minimum is one pod. `Recreate` replaces all pods at once, and `OnDelete` none.
  */
-function maxUnavailableOf(strategy: unknown, replicas: number): number {
+function maxUnavailableOf(strategy: k8s.UpdateStrategy | undefined, replicas: number): number {
   const type = field(strategy, 'type');
   if (type === 'Recreate') return replicas;
   if (type === 'OnDelete') return 0;
   const most = field(field(strategy, 'rollingUpdate'), 'maxUnavailable') ?? 1;
   const percentage = typeof most === 'string' ? /^(\d+)%$/.exec(most)?.[1] : undefined;
-  const pods = percentage === undefined ? numberOr(most, replicas) : Math.floor((Number(percentage) * replicas) / 100);
+  const count = typeof most === 'number' ? most : replicas;
+  const pods = percentage === undefined ? count : Math.floor((Number(percentage) * replicas) / 100);
   return Math.max(pods, 1);
 }
 
-function claimTemplateNames(templates: unknown): readonly string[] {
-  if (!Array.isArray(templates)) return [];
-  return templates
+function claimTemplateNames(set: k8s.StatefulSet): readonly string[] {
+  return listAt(set, 'spec', 'volumeClaimTemplates')
     .map((template) => field(field(template, 'metadata'), 'name'))
     .filter((name) => typeof name === 'string');
 }
 
-function isReady(conditions: unknown): boolean {
-  return (
-    Array.isArray(conditions) &&
-    conditions.some((it) => field(it, 'type') === 'Ready' && field(it, 'status') === 'True')
+function isReady(status: k8s.PodStatus | undefined): boolean {
+  return listIn(field(status, 'conditions')).some(
+    (it) => field(it, 'type') === 'Ready' && field(it, 'status') === 'True',
   );
 }
 
-function textOr<T>(value: unknown, otherwise: T): string | T {
+function textOr<T>(value: string | undefined, otherwise: T): string | T {
   return typeof value === 'string' && value !== '' ? value : otherwise;
 }
 
-function numberOr(value: unknown, otherwise: number): number {
+function numberOr(value: number | undefined, otherwise: number): number {
   return typeof value === 'number' ? value : otherwise;
 }
 
@@ -208,25 +208,27 @@ const shortRun = 600_000;
 const minRestarts = 2;
 
 /** Whether a container of the pod has restarted repeatedly, and its last run was short. */
-function isCrashLooping(podStatus: unknown): boolean {
-  return ['containerStatuses', 'initContainerStatuses'].some((name) =>
+function isCrashLooping(podStatus: k8s.PodStatus | undefined): boolean {
+  return (['containerStatuses', 'initContainerStatuses'] as const).some((name) =>
     listIn(field(podStatus, name)).some(isContainerCrashLooping),
   );
 }
 
 /** Whether the pod is Failed or Succeeded, and so will not run again. */
-function hasEnded(podStatus: unknown): boolean {
+function hasEnded(podStatus: k8s.PodStatus | undefined): boolean {
   const phase = field(podStatus, 'phase');
   return phase === 'Failed' || phase === 'Succeeded';
 }
 
 /** See `PodFacts.stopped`. A container without a reported state may be running. */
-function stoppedContainers(pod: unknown): PodFacts['stopped'] {
+function stoppedContainers(pod: k8s.Pod): PodFacts['stopped'] {
   const status = field(pod, 'status');
   const statuses = listIn(field(status, 'containerStatuses'));
   if (statuses.length === 0) return field(status, 'phase') === 'Pending' || hasEnded(status) ? 'all' : undefined;
   const stopped = statuses
-    .filter((container) => ['waiting', 'terminated'].some((state) => field(field(container, 'state'), state)))
+    .filter((container) =>
+      (['waiting', 'terminated'] as const).some((state) => field(field(container, 'state'), state)),
+    )
     .map((container) => field(container, 'name'));
   if (stopped.length === 0) return undefined;
   if (stopped.length === statuses.length) return 'all';
@@ -235,16 +237,15 @@ function stoppedContainers(pod: unknown): PodFacts['stopped'] {
     .flatMap((container) => listIn(field(container, 'ports')).map((port) => Number(field(port, 'containerPort'))));
 }
 
-export function isContainerCrashLooping(container: unknown): boolean {
+export function isContainerCrashLooping(container: k8s.ContainerStatus): boolean {
   const restarts = field(container, 'restartCount');
   if (typeof restarts !== 'number' || restarts < minRestarts) return false;
   const last = field(field(container, 'lastState'), 'terminated');
-  const [start, end] = [timeIn(last, 'startedAt'), timeIn(last, 'finishedAt')];
+  const [start, end] = [timeOf(field(last, 'startedAt')), timeOf(field(last, 'finishedAt'))];
   return start !== undefined && end !== undefined && end - start <= shortRun;
 }
 
-export function timeIn(state: unknown, name: string): number | undefined {
-  const time = field(state, name);
+export function timeOf(time: string | undefined): number | undefined {
   return typeof time === 'string' ? parseTime(time) : undefined;
 }
 
@@ -259,18 +260,19 @@ const pipelineManagers: ReadonlySet<string> = new Set(['kubectl-client-side-appl
  * The last write to a StatefulSet by a tool that writes repeatedly, according to its managed fields. Prefers the tool
  * that owns `replicas`, then the most recent one.
  */
-function releaseIn({ managedFields }: ObjectMeta): ManagerWrite | undefined {
-  if (!Array.isArray(managedFields)) return undefined;
-  const releases = managedFields.flatMap(releaseOf).toSorted((a, b) => (a.at < b.at ? 1 : -1));
+function releaseIn({ managedFields }: k8s.Metadata): ManagerWrite | undefined {
+  const releases = listIn(managedFields)
+    .flatMap(releaseOf)
+    .toSorted((a, b) => (a.at < b.at ? 1 : -1));
   return releases.find(({ isOfSize }) => isOfSize) ?? releases[0];
 }
 
-function releaseOf(entry: unknown): ManagerWrite | [] {
-  const [manager, at, operation] = ['manager', 'time', 'operation'].map((name) => field(entry, name));
+function releaseOf(entry: k8s.ManagedFieldsEntry): ManagerWrite | [] {
+  const [manager, at, operation] = (['manager', 'time', 'operation'] as const).map((name) => field(entry, name));
   if (typeof manager !== 'string' || typeof at !== 'string' || [ownManager, manualManager].includes(manager)) return [];
   const subresource = field(entry, 'subresource') ?? '';
   if (subresource !== '' && (subresource !== 'scale' || manager !== autoscalerManager)) return [];
   if (operation !== 'Apply' && /^kubectl(?:-|$)/.test(manager) && !pipelineManagers.has(manager)) return [];
-  const isOfSize = field(field(field(entry, 'fieldsV1'), 'f:spec'), 'f:replicas') !== undefined;
+  const isOfSize = jsonField(jsonField(field(entry, 'fieldsV1'), 'f:spec'), 'f:replicas') !== undefined;
   return { manager, at, isOfSize };
 }

@@ -1,6 +1,7 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import type { KubeError } from '../../kube/kube-error.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { pods, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
@@ -13,6 +14,7 @@ import { podNameLabel } from './labels.ts';
 import { projectCluster, projectPod, projectSet } from './projections.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 import { raftClusters } from './resource.ts';
+import type { RaftClusterObject } from './resource.ts';
 
 export interface WatchListener {
   onCluster(event: StoreEvent<CachedCluster>): void;
@@ -26,14 +28,14 @@ interface WatchOptions {
   readonly random: Random;
   readonly log: Log;
   readonly namespace: string | undefined;
-  readonly isDataOnPvc?: (podSpec: unknown) => boolean;
+  readonly isDataOnPvc?: (podSpec: k8s.PodSpec | undefined) => boolean;
 }
 
 /** Watches RaftClusters, StatefulSets and pods. */
 export class Watches {
-  readonly clusters: Reflector<CachedCluster>;
-  readonly sets: Reflector<CachedSet>;
-  readonly pods: Reflector<CachedPod>;
+  readonly clusters: Reflector<CachedCluster, RaftClusterObject>;
+  readonly sets: Reflector<CachedSet, k8s.StatefulSet>;
+  readonly pods: Reflector<CachedPod, k8s.Pod>;
   readonly #synced = Promise.withResolvers<void>();
   #listener: WatchListener | undefined;
 
@@ -42,7 +44,7 @@ export class Watches {
       this.#listener?.onCluster(event),
     );
     this.sets = this.#reflect(options, statefulSets, undefined, projectSet, (event) => this.#listener?.onSet(event));
-    const project = (pod: KubeObject) => projectPod(pod, options.isDataOnPvc);
+    const project = (pod: k8s.Pod) => projectPod(pod, options.isDataOnPvc);
     // Only pods of StatefulSets carry this label, so no others are sent.
     this.pods = this.#reflect(options, pods, podNameLabel, project, (event) => this.#listener?.onPod(event));
   }
@@ -85,14 +87,14 @@ export class Watches {
     };
   }
 
-  #reflect<T extends Identified>(
+  #reflect<T extends Identified, Source extends KubeObject>(
     { namespace, log, ...ports }: WatchOptions,
-    resource: Resource,
+    resource: Resource<Source>,
     labelSelector: string | undefined,
-    project: (object: KubeObject, before: T | undefined) => T,
+    project: (object: Source, before: T | undefined) => T,
     onEvent: (event: StoreEvent<T>) => void,
-  ): Reflector<T> {
-    return new Reflector<T>({
+  ): Reflector<T, Source> {
+    return new Reflector<T, Source>({
       ...ports,
       log,
       resource,

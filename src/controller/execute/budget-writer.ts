@@ -2,7 +2,7 @@ import { budgetNameOf } from '../../api/disruption-guard.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { podDisruptionBudgets, pods as podResource } from '../../kube/resource.ts';
 import { isSameBudget } from '../../membership/model/budget.ts';
 import type { Budget, BudgetChange, Reservation } from '../../membership/model/budget.ts';
@@ -101,7 +101,10 @@ export class BudgetWriter {
   }
 
   /** Throws `StaleReadError` unless the RaftCluster owns the budget and it matches what the decision assumed. */
-  async #read(cluster: CachedCluster, { from, remainingVoters }: BudgetChange): Promise<KubeObject | undefined> {
+  async #read(
+    cluster: CachedCluster,
+    { from, remainingVoters }: BudgetChange,
+  ): Promise<k8s.PodDisruptionBudget | undefined> {
     const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
     const object = await client
@@ -119,7 +122,11 @@ export class BudgetWriter {
    * An eviction that was granted before `budget` was read shows in its status, or else on the pod. A later one makes the write
    * fail.
    */
-  async #expectRunning(cluster: CachedCluster, pods: Budget['pods'], budget: KubeObject | undefined): Promise<void> {
+  async #expectRunning(
+    cluster: CachedCluster,
+    pods: Budget['pods'],
+    budget: k8s.PodDisruptionBudget | undefined,
+  ): Promise<void> {
     const { client, stopping: signal } = this.#options;
     const disrupted = field(field(budget, 'status'), 'disruptedPods');
     const expectRunning = async ([name, uid]: readonly [string, string]): Promise<void> => {
@@ -134,7 +141,11 @@ export class BudgetWriter {
     await Promise.all([...pods].map(expectRunning));
   }
 
-  async #write(cluster: CachedCluster, change: BudgetChange, existing: KubeObject | undefined): Promise<void> {
+  async #write(
+    cluster: CachedCluster,
+    change: BudgetChange,
+    existing: k8s.PodDisruptionBudget | undefined,
+  ): Promise<void> {
     const { budgets, memories, logs } = this.#options;
     const written = await this.#send(cluster, change, existing).catch((error: unknown) => this.#fail(cluster, error));
     const stored = written ? projectBudget(written) : undefined;
@@ -151,7 +162,11 @@ export class BudgetWriter {
     logs.ofAmendment(keyOf(cluster)).info({}, text);
   }
 
-  async #send(cluster: CachedCluster, { to }: BudgetChange, existing?: KubeObject): Promise<KubeObject | void> {
+  async #send(
+    cluster: CachedCluster,
+    { to }: BudgetChange,
+    existing?: k8s.PodDisruptionBudget,
+  ): Promise<k8s.PodDisruptionBudget | void> {
     const { client, stopping: signal } = this.#options;
     const options = { timeout: admissionTimeout, signal };
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name), uid: String(existing?.metadata.uid) };

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 
 import { at, listAt, textAt } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { ContainerSpec } from '../../stores/common/driver.ts';
 import { specOf } from '../cache/pod-template.ts';
 
@@ -20,10 +21,10 @@ export class Container {
   /** The last part of the image's repository: `db` for `registry.example.com/team/db:1.2`. */
   readonly image: string;
   readonly name: string;
-  readonly #container: unknown;
-  readonly #volumes: readonly unknown[];
+  readonly #container: k8s.Container;
+  readonly #volumes: readonly k8s.Volume[];
 
-  constructor(container: unknown, podSpec: unknown) {
+  constructor(container: k8s.Container, podSpec: k8s.PodSpec | undefined) {
     this.spec = specOf(container);
     this.image = posix.basename((textAt(container, 'image') ?? '').replace(/@.*/s, '')).replace(/:.*/s, '');
     this.name = textAt(container, 'name') ?? '';
@@ -31,7 +32,7 @@ export class Container {
     this.#volumes = listAt(podSpec, 'volumes');
   }
 
-  static allIn(podSpec: unknown): readonly Container[] {
+  static allIn(podSpec: k8s.PodSpec | undefined): readonly Container[] {
     return listAt(podSpec, 'containers').map((container) => new Container(container, podSpec));
   }
 
@@ -46,7 +47,7 @@ export class Container {
     return (this.spec.argv[0] ?? '-').startsWith('-') && !this.runs(/^-\w*c /) ? true : this.runs(new RegExp(command));
   }
 
-  get mounts(): readonly unknown[] {
+  get mounts(): readonly k8s.VolumeMount[] {
     return listAt(this.#container, 'volumeMounts');
   }
 
@@ -84,17 +85,17 @@ export class Container {
   }
 
   /** This container with the variables of these ConfigMaps as literals, in the kubelet's order of precedence. */
-  withVariablesOf(configMaps: ReadonlyMap<string | undefined, unknown>): Container {
-    const dataOf = (ref: unknown) => at(configMaps.get(textAt(ref, 'name')), 'data') ?? {};
+  withVariablesOf(configMaps: ReadonlyMap<string | undefined, k8s.ConfigMap | undefined>): Container {
+    const dataOf = (name: string | undefined) => at(configMaps.get(name), 'data');
     const imported = listAt(this.#container, 'envFrom').flatMap((each) =>
-      Object.entries(dataOf(at(each, 'configMapRef'))).map(([key, value]: readonly [string, unknown]) => ({
+      Object.entries(dataOf(textAt(each, 'configMapRef', 'name')) ?? {}).map(([key, value]) => ({
         name: (textAt(each, 'prefix') ?? '') + key,
         value,
       })),
     );
     const own = listAt(this.#container, 'env').map((each) => {
       const ref = at(each, 'valueFrom', 'configMapKeyRef');
-      const value = textAt(dataOf(ref), textAt(ref, 'key') ?? '');
+      const value = textAt(dataOf(textAt(ref, 'name')), textAt(ref, 'key') ?? '');
       return value === undefined ? each : { name: at(each, 'name'), value };
     });
     const names = new Set(own.map((each) => at(each, 'name')));
@@ -124,7 +125,7 @@ export class Container {
       return [{ kind: 'literal', origin: `variable ${name} of the pod template`, value: value ?? '' }];
     const variable = listAt(this.#container, 'env').findLast((each) => at(each, 'name') === origin);
     if (variable === undefined) return this.#imported(origin);
-    const [secret, key] = ['name', 'key'].map((part) => textAt(variable, 'valueFrom', 'secretKeyRef', part));
+    const [secret, key] = (['name', 'key'] as const).map((part) => textAt(variable, 'valueFrom', 'secretKeyRef', part));
     return secret !== undefined && key !== undefined ? [{ kind: 'Secret', name: secret, key }] : [];
   }
 
@@ -150,8 +151,8 @@ export class Container {
 
   /** Whether the container is given this key, as a variable or a file. */
   references({ kind, name, key }: KeyRef): boolean {
-    const isKeyRef = (ref: unknown) => at(ref, 'name') === name && at(ref, 'key') === key;
-    const isMounted = (mount: unknown): boolean => {
+    const isKeyRef = (ref: k8s.SecretKeySelector | undefined) => at(ref, 'name') === name && at(ref, 'key') === key;
+    const isMounted = (mount: k8s.VolumeMount): boolean => {
       const volume = this.#volumes.find((each) => at(each, 'name') === at(mount, 'name'));
       const subPath = textAt(mount, 'subPath');
       return sourcesIn(volume)
@@ -175,8 +176,10 @@ export class Container {
     );
   }
 
-  get #httpProbes(): readonly unknown[] {
-    return ['readinessProbe', 'livenessProbe', 'startupProbe'].map((probe) => at(this.#container, probe, 'httpGet'));
+  get #httpProbes(): readonly (k8s.HttpGetAction | undefined)[] {
+    return (['readinessProbe', 'livenessProbe', 'startupProbe'] as const).map((probe) =>
+      at(this.#container, probe, 'httpGet'),
+    );
   }
 
   #imported(variable: string): readonly KeyRef[] {
@@ -190,7 +193,7 @@ export class Container {
   }
 }
 
-function keysAt(volume: unknown, path: string): readonly KeyRef[] {
+function keysAt(volume: k8s.Volume | undefined, path: string): readonly KeyRef[] {
   return sourcesIn(volume).flatMap(({ kind, name, items }) => {
     const key =
       items.length === 0
@@ -203,7 +206,7 @@ function keysAt(volume: unknown, path: string): readonly KeyRef[] {
   });
 }
 
-function sourcesIn(volume: unknown) {
+function sourcesIn(volume: k8s.Volume | undefined) {
   return [volume, ...listAt(volume, 'projected', 'sources')].flatMap((each) => {
     const secret = at(each, 'secret');
     const source = secret ?? at(each, 'configMap');

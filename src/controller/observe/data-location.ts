@@ -3,11 +3,12 @@ import { posix } from 'node:path';
 import { stores, storeTypes } from '../../api/stores.ts';
 import type { Store, StoreType } from '../../api/stores.ts';
 import { at, listAt, textAt } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { Container } from './container.ts';
 import { serverEvidence, servers } from './servers.ts';
 
 /** Where a pod spec puts the store's data. Undefined if the spec does not show that. */
-export type LocateData = (podSpec: unknown) => readonly DataPath[] | undefined;
+export type LocateData = (podSpec: k8s.PodSpec | undefined) => readonly DataPath[] | undefined;
 
 interface DataPath {
   readonly container: Container;
@@ -37,7 +38,7 @@ export function locateData(type: StoreType): LocateData {
 }
 
 /** Whether the pod is recognised as a store's, and has that store's data on PVCs. Pods are cached before their store is known. */
-export function isDataOnPvc(podSpec: unknown): boolean {
+export function isDataOnPvc(podSpec: k8s.PodSpec | undefined): boolean {
   const containers = Container.allIn(podSpec);
   const types = storeTypes.filter((type) => containers.some(servers[type].matches));
   return types.length > 0 && types.every((type) => locateData(type)(podSpec)?.every((data) => isOnPvc(data, podSpec)));
@@ -90,7 +91,7 @@ function mountedChartDirectory(type: StoreType, container: Container): string | 
 }
 
 /** Then the data is on no PVC, whichever directory a configuration file names. */
-function hasPvcsOnlyForLogs(type: StoreType, container: Container, podSpec: unknown): boolean {
+function hasPvcsOnlyForLogs(type: StoreType, container: Container, podSpec: k8s.PodSpec | undefined): boolean {
   const { logDirectories = [] } = servers[type];
   const onPvcs = container.mounts
     .map((mount) => posix.resolve('/', textAt(mount, 'mountPath') ?? ''))
@@ -109,7 +110,7 @@ function isResolved(data: DataPath): boolean {
 }
 
 /** A template does not list the volumes of its volumeClaimTemplates. */
-function isOnPvc(data: DataPath, podSpec: unknown): boolean {
+function isOnPvc(data: DataPath, podSpec: k8s.PodSpec | undefined): boolean {
   const { volume } = mountAt(data);
   const listed = listAt(podSpec, 'volumes').find((each) => at(each, 'name') === volume);
   return volume !== undefined && (listed === undefined || at(listed, 'persistentVolumeClaim') !== undefined);

@@ -3,13 +3,14 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { persistentVolumeClaims, persistentVolumes, pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { DisksOfInterest } from '../../membership/assess/storage.ts';
 import type { DiskFacts, Facts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { isStoreContainer, listIn } from '../cache/pod-template.ts';
-import { timeIn } from '../cache/projections.ts';
+import { timeOf } from '../cache/projections.ts';
 
 /** Milliseconds per read. Three run in sequence, and the fence allows 3 s in total. */
 const timeout = 800;
@@ -114,11 +115,11 @@ export class DiskReader {
     }
   }
 
-  async #get(
-    resource: Resource,
+  async #get<T extends KubeObject>(
+    resource: Resource<T>,
     key: { readonly namespace?: string; readonly name: string },
     signal: AbortSignal,
-  ): Promise<KubeObject> {
+  ): Promise<T> {
     return this.#client.get(resource, key, { timeout, signal });
   }
 }
@@ -140,15 +141,15 @@ function explainFailure({ code, message }: KubeError): string {
 
 /** A PersistentVolumeClaim and the volume that it is bound to. */
 interface BoundClaim {
-  readonly claim: KubeObject;
-  readonly volume: KubeObject;
+  readonly claim: k8s.PersistentVolumeClaim;
+  readonly volume: k8s.PersistentVolume;
 }
 
 /** Volume types that hold no member data, or are deleted with the pod. */
-const transientVolumes = new Set(['configMap', 'downwardAPI', 'emptyDir', 'image', 'projected', 'secret']);
+const transientVolumes = ['configMap', 'downwardAPI', 'emptyDir', 'image', 'projected', 'secret'] as const;
 
 /** The names of a pod's PVCs. Unknown if it may store data anywhere else. */
-function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly string[] | UnknownDisk {
+function claimsOf({ metadata: { name: pod }, ...object }: k8s.Pod): readonly string[] | UnknownDisk {
   const spec = field(object, 'spec');
   const volumes = listIn(field(spec, 'volumes')).filter((volume) => !isReadOnly(field(volume, 'name'), spec));
   const claims = volumes.flatMap((volume) => {
@@ -171,7 +172,7 @@ function claimsOf({ metadata: { name: pod }, ...object }: KubeObject): readonly 
 const isLasting = true;
 
 /** Whether every mount of the volume is read-only. Such a volume holds no member data. */
-function isReadOnly(volume: unknown, spec: unknown): boolean {
+function isReadOnly(volume: string | undefined, spec: k8s.PodSpec | undefined): boolean {
   const containers = [...listIn(field(spec, 'containers')), ...listIn(field(spec, 'initContainers'))];
   const mounts = containers
     .flatMap((container) => listIn(field(container, 'volumeMounts')))
@@ -179,10 +180,14 @@ function isReadOnly(volume: unknown, spec: unknown): boolean {
   return mounts.length > 0 && mounts.every((mount) => field(mount, 'readOnly') === true);
 }
 
-const knownVolumes = new Set([...transientVolumes, 'ephemeral', 'persistentVolumeClaim']);
+const knownVolumes: ReadonlySet<string> = new Set<keyof k8s.Volume>([
+  ...transientVolumes,
+  'ephemeral',
+  'persistentVolumeClaim',
+]);
 
 /** Identifies a pod's disk from its PVCs and their volumes, as read at wall time `wall`. */
-function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): PodDisk | UnknownDisk {
+function podDisk(pod: k8s.Pod, bound: readonly BoundClaim[], wall: number): PodDisk | UnknownDisk {
   // Until the pod starts, the volume may still be filled, for example by a restore in an init container.
   if (runsOf(pod).length === 0) return { unknown: `pod ${pod.metadata.name} has not started yet` };
   const volumes = bound.map(({ volume: { metadata, ...object } }) => ({
@@ -198,15 +203,15 @@ function podDisk(pod: KubeObject, bound: readonly BoundClaim[], wall: number): P
 }
 
 /** Identifies the backing storage, because an administrator may create a new volume for storage that was retained. */
-function storageOf(spec: unknown): string | undefined {
-  const [driver, volumeHandle] = ['driver', 'volumeHandle'].map((name) => field(field(spec, 'csi'), name));
+function storageOf(spec: k8s.PersistentVolumeSpec | undefined): string | undefined {
+  const [driver, volumeHandle] = (['driver', 'volumeHandle'] as const).map((name) => field(field(spec, 'csi'), name));
   if (typeof driver === 'string' && typeof volumeHandle === 'string') return `${driver} ${volumeHandle}`;
   const path = field(field(spec, 'local') ?? field(spec, 'hostPath'), 'path');
   return typeof path === 'string' ? [...nodesIn(spec), path].join(' ') : undefined;
 }
 
 /** The same path on another node is another disk. */
-function nodesIn(spec: unknown): readonly string[] {
+function nodesIn(spec: k8s.PersistentVolumeSpec | undefined): readonly string[] {
   const terms = listIn(field(field(field(spec, 'nodeAffinity'), 'required'), 'nodeSelectorTerms'));
   const values = terms
     .flatMap((term) => listIn(field(term, 'matchExpressions')))
@@ -225,19 +230,21 @@ const maxCrashCycle = 360_000;
  * container that may run the store has restarted about as often as one that never comes up. The pod's newest timestamp
  * corrects for a slow operator clock.
  */
-function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): string | undefined {
+function doubtOf(pod: k8s.Pod, { claim, volume }: BoundClaim, wall: number): string | undefined {
   const spec = field(claim, 'spec');
   const sources = [field(spec, 'dataSource'), field(spec, 'dataSourceRef'), claim.metadata.labels?.[restoredBy]];
   if (sources.some((source) => source !== undefined))
     return `PersistentVolumeClaim ${claim.metadata.name} was created from a snapshot, clone or backup`;
   const isBoundToClaim = field(field(field(volume, 'spec'), 'claimRef'), 'uid') === claim.metadata.uid;
-  const createdAt = timeIn(claim.metadata, 'creationTimestamp') ?? Infinity;
+  const createdAt = timeOf(claim.metadata.creationTimestamp) ?? Infinity;
   // An administrator may have created this volume for data that was retained or moved.
-  if (!isBoundToClaim || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)
+  if (!isBoundToClaim || (timeOf(volume.metadata.creationTimestamp) ?? 0) < createdAt)
     return `PersistentVolume ${volume.metadata.name} existed before its PVC`;
-  const restarts = storeContainersOf(pod).map((container) => Number(field(container, 'restartCount') ?? 0));
-  const times = runsOf(pod).flatMap((run) => [timeIn(run, 'startedAt') ?? [], timeIn(run, 'finishedAt') ?? []].flat());
-  const newest = Math.max(wall, timeIn(pod.metadata, 'creationTimestamp') ?? Infinity, ...times);
+  const restarts = storeContainersOf(pod).map((container) => field(container, 'restartCount') ?? 0);
+  const times = runsOf(pod).flatMap((run) =>
+    [timeOf(field(run, 'startedAt')) ?? [], timeOf(field(run, 'finishedAt')) ?? []].flat(),
+  );
+  const newest = Math.max(wall, timeOf(pod.metadata.creationTimestamp) ?? Infinity, ...times);
   const isAccountedFor = newest - createdAt <= (Math.min(...restarts) + 1) * maxCrashCycle;
   return isAccountedFor ? undefined : 'it was in use while the operator was not watching';
 }
@@ -246,7 +253,7 @@ function doubtOf(pod: KubeObject, { claim, volume }: BoundClaim, wall: number): 
  * The statuses of the containers that may run the store. A sidecar is left out only if it cannot write to a PVC, or if
  * another container that can is recognised as the store.
  */
-function storeContainersOf(pod: KubeObject): readonly object[] {
+function storeContainersOf(pod: k8s.Pod): readonly k8s.ContainerStatus[] {
   const spec = field(pod, 'spec');
   const onClaims = new Set(
     listIn(field(spec, 'volumes'))
@@ -264,12 +271,12 @@ function storeContainersOf(pod: KubeObject): readonly object[] {
   return statuses.length > 0 ? statuses : containersOf(pod);
 }
 
-function containersOf(pod: KubeObject): readonly object[] {
+function containersOf(pod: k8s.Pod): readonly k8s.ContainerStatus[] {
   return listIn(field(field(pod, 'status'), 'containerStatuses'));
 }
 
 /** The current and previous run of each container, where they exist. */
-function runsOf(pod: KubeObject): readonly unknown[] {
+function runsOf(pod: k8s.Pod): readonly (k8s.ContainerStateRunning | k8s.ContainerStateTerminated)[] {
   return containersOf(pod)
     .flatMap((container) => [field(container, 'state'), field(container, 'lastState')])
     .flatMap((state) => [field(state, 'running'), field(state, 'terminated')])

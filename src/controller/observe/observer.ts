@@ -2,6 +2,7 @@ import { requestedAt } from '../../api/annotations.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import { pods as podResource, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import { setsOfInterest } from '../../membership/assess/absences.ts';
@@ -208,12 +209,12 @@ export class Observer {
   }
 
   /** Only a 404 means absent. Any other failure throws. */
-  async #get(
-    resource: Resource,
+  async #get<T extends KubeObject>(
+    resource: Resource<T>,
     namespace: string,
     name: string,
     signal: AbortSignal,
-  ): Promise<KubeObject | undefined> {
+  ): Promise<T | undefined> {
     try {
       return await this.#client.get(resource, { namespace, name }, { timeout: freshReadTimeout, signal });
     } catch (error) {
@@ -222,7 +223,7 @@ export class Observer {
     }
   }
 
-  #expectSameSet(namespace: string, name: string, object: KubeObject | undefined): SetFacts | 'absent' {
+  #expectSameSet(namespace: string, name: string, object: k8s.StatefulSet | undefined): SetFacts | 'absent' {
     const read = object && projectSet(object);
     const known = this.#caches.set(namespace, name);
     if (read?.uid !== known?.uid || read?.generation !== known?.generation)

@@ -1,19 +1,19 @@
 import type { Store } from '../../api/stores.ts';
 import { field } from '../../kube/kube-object.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { listIn, specOf } from '../cache/pod-template.ts';
 import { mountAt } from './data-location.ts';
 import type { LocateData } from './data-location.ts';
 
 interface StorageQuery {
-  readonly pod: { readonly name: string; readonly spec: unknown; readonly hasNeverRun: boolean };
+  readonly pod: { readonly name: string; readonly spec: k8s.PodSpec | undefined; readonly hasNeverRun: boolean };
   /** The pod spec and the volumeClaimTemplates of its StatefulSet. */
-  readonly template: { readonly spec: unknown; readonly claims: readonly string[] };
+  readonly template: { readonly spec: k8s.PodSpec | undefined; readonly claims: readonly string[] };
   readonly locate: LocateData;
   readonly withoutData?: Store['withoutData'];
   /** Reads a PVC uncached. Undefined only if it does not exist. */
-  readonly findPvc: (name: string) => Promise<KubeObject | undefined>;
+  readonly findPvc: (name: string) => Promise<k8s.PersistentVolumeClaim | undefined>;
 }
 
 /**
@@ -21,17 +21,21 @@ interface StorageQuery {
  * every PVC of the pod is taken to hold it.
  */
 export async function storageOf({ pod, template, locate, withoutData, findPvc }: StorageQuery): Promise<PodStorage> {
-  const claimIn = (spec: unknown, claims: readonly string[], volume: unknown): string | undefined => {
+  const claimIn = (
+    spec: k8s.PodSpec | undefined,
+    claims: readonly string[],
+    volume: string | undefined,
+  ): string | undefined => {
     if (typeof volume === 'string' && claims.includes(volume)) return `${volume}-${pod.name}`;
     const listed = listIn(field(spec, 'volumes')).find((each) => field(each, 'name') === volume);
     return textOf(field(field(listed, 'persistentVolumeClaim'), 'claimName'));
   };
-  const placesIn = (spec: unknown, claims: readonly string[]) =>
+  const placesIn = (spec: k8s.PodSpec | undefined, claims: readonly string[]) =>
     locate(spec)?.map((data) => {
       const { volume, within } = mountAt(data);
       return { path: data.path, claim: claimIn(spec, claims, volume), within };
     });
-  const claimsIn = (spec: unknown, claims: readonly string[]) =>
+  const claimsIn = (spec: k8s.PodSpec | undefined, claims: readonly string[]) =>
     [...claims, ...listIn(field(spec, 'volumes')).map((volume) => field(volume, 'name'))].flatMap(
       (volume) => claimIn(spec, claims, volume) ?? [],
     );
@@ -61,20 +65,20 @@ export async function storageOf({ pod, template, locate, withoutData, findPvc }:
   return stays ? { kind: 'kept' } : { kind: 'volatile', cause: 'the new template keeps it in another place' };
 }
 
-function hasSetting(podSpec: unknown, setting: Store['withoutData']): boolean {
+function hasSetting(podSpec: k8s.PodSpec | undefined, setting: Store['withoutData']): boolean {
   const containers = listIn(field(podSpec, 'containers'));
   return setting !== undefined && containers.some((each) => specOf(each).env.get(setting.variable) === setting.value);
 }
 
 /** Whether no container of the pod has ever started, so that it has written nothing. */
-export function hasNeverRun(podStatus: unknown): boolean {
-  const isUnstarted = (container: unknown) =>
+export function hasNeverRun(podStatus: k8s.PodStatus | undefined): boolean {
+  const isUnstarted = (container: k8s.ContainerStatus) =>
     field(field(container, 'state'), 'waiting') !== undefined &&
     !field(container, 'restartCount') &&
     field(field(container, 'lastState'), 'terminated') === undefined;
   return field(podStatus, 'phase') === 'Pending' && listIn(field(podStatus, 'containerStatuses')).every(isUnstarted);
 }
 
-function textOf(value: unknown): string | undefined {
+function textOf(value: string | undefined): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }

@@ -2,6 +2,7 @@ import { typeOf } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field } from '../../kube/kube-object.ts';
+import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, pods, statefulSets } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Facts, PodFacts } from '../../membership/model/observation.ts';
@@ -58,7 +59,7 @@ export class StorageReader {
   }
 
   async #read({ set, pod }: RolloutStep, { namespace, store }: Settings, signal: AbortSignal): Promise<PodStorage> {
-    const get = async (resource: Resource, name: string) =>
+    const get = async <T extends KubeObject>(resource: Resource<T>, name: string) =>
       this.#client.get(resource, { namespace, name }, { timeout, signal });
     const [podObject, setObject] = await Promise.all([get(pods, pod.name), get(statefulSets, set.name)]);
     if (podObject.metadata.uid !== pod.uid || setObject.metadata.generation !== set.generation)

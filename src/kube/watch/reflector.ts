@@ -12,18 +12,18 @@ import { WatchCache } from './watch-cache.ts';
 import { describeTarget, type Resource } from '../resource.ts';
 import { explainForbiddenList, isStreamingUnsupported, serverVersion, streamingListQuery } from './streaming-list.ts';
 
-export interface ReflectorOptions<T extends Identified> {
+export interface ReflectorOptions<T extends Identified, Source extends KubeObject = KubeObject> {
   readonly client: Pick<KubeClient, 'list' | 'watch'>;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  readonly resource: Resource;
+  readonly resource: Resource<Source>;
   readonly selection: Selection;
   /**
    * Reduces an object to the fields to cache, as it arrives. Undefined drops the object. `before` is the projection of
    * its previous state on the same server.
    */
-  readonly project: (object: KubeObject, before: T | undefined) => T | undefined;
+  readonly project: (object: Source, before: T | undefined) => T | undefined;
   /** Called for every change, in order, after the store is updated. */
   readonly onEvent: (event: StoreEvent<T>) => void;
   /** Called once, after the first complete state has been delivered. */
@@ -62,10 +62,10 @@ const maxEventBytes = 8 * 1024 * 1024;
  * Keeps a projection of one kind in sync with the API server, across connection failures. It streams the initial state
  * (KEP-3157), falls back to a paged list as client-go does, and then watches for changes.
  */
-export class Reflector<T extends Identified> {
-  readonly #options: ReflectorOptions<T>;
+export class Reflector<T extends Identified, Source extends KubeObject = KubeObject> {
+  readonly #options: ReflectorOptions<T, Source>;
   readonly #what: string;
-  readonly #cache: WatchCache<T>;
+  readonly #cache: WatchCache<T, Source>;
   readonly #backoff: Backoff;
   /** Why the last streaming list failed. If set, the next list is paged, once. */
   #streamingError: KubeError | undefined;
@@ -79,7 +79,7 @@ export class Reflector<T extends Identified> {
   #versionSeenAt = -Infinity;
   #watchError: KubeError | undefined;
 
-  constructor(options: ReflectorOptions<T>) {
+  constructor(options: ReflectorOptions<T, Source>) {
     this.#options = options;
     this.#what = `WATCH ${describeTarget(options.resource, { namespace: options.selection.namespace })}`;
     this.#backoff = new Backoff(options.random);
@@ -237,7 +237,7 @@ export class Reflector<T extends Identified> {
 
   #apply(value: unknown): void {
     const collecting = this.#cache.version === undefined;
-    this.#cache.apply(toWatchEvent(value, this.#what));
+    this.#cache.apply(toWatchEvent<Source>(value, this.#what));
     this.#recordVersionSeen();
     if (collecting && this.#cache.version !== undefined) this.#markSynced('stream');
   }

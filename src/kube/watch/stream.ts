@@ -1,12 +1,13 @@
 import type { Clock, Timer } from '../../ports/clock.ts';
 import { KubeError } from '../kube-error.ts';
-import { field, isVersioned } from '../kube-object.ts';
+import { field, isVersioned, received } from '../kube-object.ts';
 import type { KubeObject } from '../kube-object.ts';
+import type * as k8s from '../models.ts';
 
 /** A watch event. ADDED and MODIFIED both become `present`. A bookmark confirms all changes up to its version. */
-export type WatchEvent =
-  | { readonly kind: 'present'; readonly object: KubeObject }
-  | { readonly kind: 'gone'; readonly object: KubeObject }
+export type WatchEvent<T = KubeObject> =
+  | { readonly kind: 'present'; readonly object: T }
+  | { readonly kind: 'gone'; readonly object: T }
   | {
       readonly kind: 'bookmark';
       readonly resourceVersion: string;
@@ -17,11 +18,12 @@ export type WatchEvent =
 const initialEventsEnd = 'k8s.io/initial-events-end';
 
 /** Reads one JSON value of a watch stream. Throws the `KubeError` that an event of type ERROR carries. */
-export function toWatchEvent(value: unknown, what: string): WatchEvent {
-  const type = field(value, 'type');
-  const object = field(value, 'object');
+export function toWatchEvent<T extends KubeObject>(value: unknown, what: string): WatchEvent<T> {
+  const event = received<k8s.WatchEvent>(value);
+  const type = field(event, 'type');
+  const object = field(event, 'object');
   if (type === 'ERROR') throw KubeError.fromStatusObject(object, what);
-  if (!isVersioned(object)) throw new KubeError('network', `${what}: received an event without an object`);
+  if (!isVersioned<T>(object)) throw new KubeError('network', `${what}: received an event without an object`);
   const { resourceVersion, annotations } = object.metadata;
   switch (type) {
     case 'ADDED':

@@ -5,10 +5,10 @@ import { isNewer, ObjectStore } from './object-store.ts';
 import type { StoreEvent } from './object-store.ts';
 import type { WatchEvent } from './stream.ts';
 
-export interface WatchCacheOptions<T extends Identified> {
+export interface WatchCacheOptions<T extends Identified, Source extends KubeObject = KubeObject> {
   readonly clock: Pick<Clock, 'now'>;
   /** `before` is the projection of the object's previous state. */
-  readonly project: (object: KubeObject, before: T | undefined) => T | undefined;
+  readonly project: (object: Source, before: T | undefined) => T | undefined;
   readonly emit: (event: StoreEvent<T>) => void;
   /** Called if `project` throws. The cache keeps the object's previous state. */
   readonly onError: (error: unknown) => void;
@@ -25,15 +25,15 @@ const maxLag = 60_000;
  * takes effect only once it is complete, then changes. It returns to an older state only if the server does so
  * permanently.
  */
-export class WatchCache<T extends Identified> {
+export class WatchCache<T extends Identified, Source extends KubeObject = KubeObject> {
   readonly store = new ObjectStore<T>();
-  readonly #options: WatchCacheOptions<T>;
+  readonly #options: WatchCacheOptions<T, Source>;
   #version: string | undefined;
   #newest: string | undefined;
   #initial = new ObjectStore<T>();
   #olderSince: number | undefined;
 
-  constructor(options: WatchCacheOptions<T>) {
+  constructor(options: WatchCacheOptions<T, Source>) {
     this.#options = options;
   }
 
@@ -49,7 +49,7 @@ export class WatchCache<T extends Identified> {
   }
 
   /** Throws `KubeError` with `invalid` if the server does not send the initial state. */
-  apply(event: WatchEvent): void {
+  apply(event: WatchEvent<Source>): void {
     if (this.#version === undefined) this.#collect(event);
     else this.#follow(event, this.#version);
   }
@@ -72,7 +72,7 @@ export class WatchCache<T extends Identified> {
     this.#emit(events);
   }
 
-  #collect(event: WatchEvent): void {
+  #collect(event: WatchEvent<Source>): void {
     if (event.kind !== 'bookmark') {
       this.#change(event, this.#initial);
     } else if (event.endsInitialEvents) {
@@ -83,7 +83,7 @@ export class WatchCache<T extends Identified> {
     }
   }
 
-  #follow(event: WatchEvent, version: string): void {
+  #follow(event: WatchEvent<Source>, version: string): void {
     const at = event.kind === 'bookmark' ? event.resourceVersion : event.object.metadata.resourceVersion;
     // A watch delivers in resourceVersion order, so an event that is not newer was already applied.
     if (!isNewer(at, version)) return;
@@ -92,7 +92,7 @@ export class WatchCache<T extends Identified> {
     if (event.kind !== 'bookmark') this.#emit(this.#change(event, this.store));
   }
 
-  #change(event: Exclude<WatchEvent, { kind: 'bookmark' }>, store: ObjectStore<T>): StoreEvent<T>[] {
+  #change(event: Exclude<WatchEvent<Source>, { kind: 'bookmark' }>, store: ObjectStore<T>): StoreEvent<T>[] {
     const { namespace = '', name, resourceVersion } = event.object.metadata;
     // Usually the operator's own recent write, which is already cached from the response.
     const known = event.kind === 'present' ? store.get(namespace, name) : undefined;

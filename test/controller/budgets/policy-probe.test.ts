@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { PolicyProbe } from '../../../src/controller/budgets/budget-watch.ts';
+import type { KubeClient } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { Resource } from '../../../src/kube/resource.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
@@ -17,7 +18,7 @@ function probing() {
       spec: { validationActions: state.validationActions },
     };
   };
-  const probe = new PolicyProbe({ get }, clock, () => state.changes++);
+  const probe = new PolicyProbe({ get } as Pick<KubeClient, 'get'>, clock, () => state.changes++);
   const after = async (milliseconds: number) => {
     await clock.advance(milliseconds);
     probe.result();

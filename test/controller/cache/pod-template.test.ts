@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
 import { startupIn } from '../../../src/controller/cache/pod-template.ts';
-import { field } from '../../../src/kube/kube-object.ts';
+import type * as k8s from '../../../src/kube/models.ts';
 import { etcdCluster } from '../../testbed/etcd-cluster.ts';
 import type { EtcdStartup } from '../../testbed/etcd-startup.ts';
 
@@ -88,7 +88,7 @@ test.each<[EtcdStartup, string | undefined]>([
   [{ startup: 'listFromReplicas', clusterState: 'existing' }, 'joinsFixedPeers'],
 ])('classifies the StatefulSet that the test bed runs with %j', (options, kind) => {
   const [, set] = etcdCluster({ namespace: 'db', name: 'etcd', replicas: 3, ...options });
-  expect(startupIn(field(field(field(set, 'spec'), 'template'), 'spec'))?.kind).toBe(kind);
+  expect(startupIn((set as k8s.StatefulSet).spec?.template?.spec)?.kind).toBe(kind);
 });
 
 test('finds the same peers however the flag is spelled, and keeps nothing of their URLs', async () => {
@@ -109,7 +109,7 @@ test('finds the same peers however the flag is spelled, and keeps nothing of the
 
 test('accepts any JSON as a container', async () => {
   const container = fc.dictionary(fc.constantFrom('command', 'args', 'env', 'envFrom'), fc.jsonValue({ maxDepth: 2 }));
-  const property = fc.property(container, (value) => startupIn({ containers: [value] }) === undefined);
+  const property = fc.property(container, (value) => startupIn({ containers: [value as k8s.Container] }) === undefined);
   await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 

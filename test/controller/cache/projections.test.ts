@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
 import { isDataOnPvc } from '../../../src/controller/observe/data-location.ts';
+import type * as k8s from '../../../src/kube/models.ts';
 import { pod, statefulSet } from '../fakes/objects.ts';
 
 test('keeps a StatefulSet’s ordinal range, observed generation and update strategy', () => {
@@ -42,7 +43,7 @@ test('keeps the partition of a rolling update', () => {
 });
 
 test('keeps the names of a StatefulSet’s volume claim templates', () => {
-  const { spec, ...set } = statefulSet();
+  const { spec, ...set }: k8s.StatefulSet = statefulSet();
   const volumeClaimTemplates = [{ metadata: { name: 'data' } }, {}];
   expect(projectSet({ ...set, spec: Object.assign({}, spec, { volumeClaimTemplates }) }).claims).toEqual(['data']);
   expect(projectSet({ ...set, spec }).claims).toEqual([]);

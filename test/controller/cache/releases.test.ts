@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { projectSet } from '../../../src/controller/cache/projections.ts';
+import type * as k8s from '../../../src/kube/models.ts';
 import { statefulSet } from '../fakes/objects.ts';
 
 /** A managedFields entry as the API server writes it. With `size`, it owns `spec.replicas`. */
@@ -21,7 +22,7 @@ const status = { subresource: 'status', size: false };
 
 const releaseOf = (...managedFields: readonly unknown[]) => {
   const { metadata, ...rest } = statefulSet();
-  const { release } = projectSet({ ...rest, metadata: { ...metadata, managedFields } });
+  const { release } = projectSet({ ...rest, metadata: { ...metadata, managedFields } as k8s.StoredMetadata });
   return release && `${release.manager} at ${release.at.slice(14, 16)}${release.isOfSize ? ', of its size' : ''}`;
 };
 

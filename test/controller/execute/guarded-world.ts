@@ -1,6 +1,6 @@
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { KubeErrorCode } from '../../../src/kube/kube-error.ts';
-import { field } from '../../../src/kube/kube-object.ts';
+import { jsonField } from '../../../src/kube/kube-object.ts';
 import type { Change } from '../../e2e/manifests/manifest.ts';
 import type { Call } from '../fakes/fake-kube.ts';
 import { raftCluster } from '../fakes/objects.ts';
@@ -25,7 +25,7 @@ export function edit(world: World, spec: Change, metadata: object = {}): void {
 
 export const budgetOf = (world: World) =>
   world.budgets.all().map(({ budget }) => `${budget.minAvailable} of ${budget.pods.size}`);
-export const replicasOf = (world: World) => field(world.kube.peek('statefulsets', 'arc')['spec'], 'replicas');
+export const replicasOf = (world: World) => jsonField(world.kube.peek('statefulsets', 'arc')['spec'], 'replicas');
 export const conditionOf = (world: World) =>
   world.status().conditions?.find(({ type }) => type === 'DisruptionGuarded');
 

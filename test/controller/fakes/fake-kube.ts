@@ -1,4 +1,5 @@
-import type { CallOptions, ObjectKey, Writable } from '../../../src/kube/kube-client.ts';
+import type { Writable } from '../../../src/kube/body.ts';
+import type { CallOptions, ObjectKey } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
 import type { Resource } from '../../../src/kube/resource.ts';
@@ -53,18 +54,18 @@ export class FakeKube {
     return object;
   }
 
-  async get({ plural }: Resource, { name }: ObjectKey, options: CallOptions = {}): Promise<KubeObject> {
+  async get<T extends KubeObject>({ plural }: Resource<T>, { name }: ObjectKey, options: CallOptions = {}): Promise<T> {
     await this.#serve({ verb: 'get', resource: plural, name }, options);
     const object = this.#objects.get(keyOf(plural, name));
     if (!object) throw new KubeError('notFound', `GET ${plural} ${name}: 404`);
-    return object;
+    return object as T;
   }
 
-  async updateStatus(
-    { plural }: Resource,
+  async updateStatus<T extends KubeObject>(
+    { plural }: Resource<T>,
     { metadata, status }: Writable,
     options: CallOptions = {},
-  ): Promise<KubeObject> {
+  ): Promise<T> {
     await this.#serve({ verb: 'update', resource: plural, name: metadata.name }, options);
     const known = this.#objects.get(keyOf(plural, metadata.name));
     if (!known) throw new KubeError('notFound', `PUT ${plural} ${metadata.name}: 404`);
@@ -76,29 +77,30 @@ export class FakeKube {
     if (this.prunes !== undefined) delete kept[this.prunes];
     const stored = this.put({ ...known, status: kept });
     await this.written?.(stored);
-    return stored;
+    return stored as T;
   }
 
   all(plural: string): readonly KubeObject[] {
     return [...this.#objects].filter(([key]) => key.startsWith(`${plural}/`)).map(([, object]) => object);
   }
 
-  async create({ plural }: Resource, object: Writable, options: CallOptions = {}): Promise<KubeObject> {
+  async create<T extends KubeObject>({ plural }: Resource<T>, object: Writable, options: CallOptions = {}): Promise<T> {
     const { name } = object.metadata;
     await this.#serve({ verb: 'create', resource: plural, name }, options);
     if (this.#objects.has(keyOf(plural, name))) throw new KubeError('alreadyExists', `POST ${plural} ${name}: 409`);
     const metadata = { ...object.metadata, uid: `${name}-${this.#version}`, resourceVersion: '', generation: 1 };
-    return this.put({ ...object, metadata });
+    return this.put({ ...object, metadata }) as T;
   }
 
-  async update({ plural }: Resource, object: Writable, options: CallOptions = {}): Promise<KubeObject> {
+  async update<T extends KubeObject>({ plural }: Resource<T>, object: Writable, options: CallOptions = {}): Promise<T> {
     const { name, resourceVersion } = object.metadata;
     await this.#serve({ verb: 'update', resource: plural, name }, options);
     const known = this.peek(plural, name);
     if (known.metadata.resourceVersion !== resourceVersion)
       throw new KubeError('conflict', `PUT ${plural} ${name}: 409`);
     const generation = (known.metadata.generation ?? 0) + 1;
-    return this.put({ ...known, ...object, metadata: { ...known.metadata, ...object.metadata, generation } });
+    const metadata = { ...known.metadata, ...object.metadata, generation } as KubeObject['metadata'];
+    return this.put({ ...known, ...object, metadata }) as T;
   }
 
   async delete({ plural }: Resource, { name }: ObjectKey, options: CallOptions = {}): Promise<void> {

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 
 import { Container } from '../../../src/controller/observe/container.ts';
 import { withheldFrom } from '../../../src/cli/discover/credentials.ts';
+import type * as k8s from '../../../src/kube/models.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 
@@ -70,7 +71,7 @@ test('a path or variable resolves only to keys that the container references', a
   let files = 0;
   await fc.assert(
     fc.property(spec, fc.array(fc.record({ name: key, secret })), path, (given, volumes, file) => {
-      const container = new Container(given, { volumes });
+      const container = new Container(given as k8s.Container, { volumes });
       files += container.fileAt(file).length;
       const found = [...container.fileAt(file), ...container.filesNamed('a'), ...container.sourcesOf('a')];
       return found.every((source) => source.kind !== 'literal' && container.references(source));

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { readPvcs } from '../../../src/controller/observe/data-reader.ts';
-import type { KubeClient } from '../../../src/kube/kube-client.ts';
+import type { KubeClient, ObjectKey } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { DataMatch, StoreDriver } from '../../../src/stores/common/driver.ts';
 import { World } from '../fakes/world.ts';
@@ -47,13 +47,13 @@ test('a difference holds through a failed read, and a costly comparison is not r
 
 const created = '2027-01-31T12:00:00Z';
 
-const get: KubeClient['get'] = async (_, { name }) => {
+const get = (async (_: unknown, { name }: ObjectKey) => {
   if (name === 'notFound' || name === 'forbidden') throw new KubeError(name, name);
   if (name === 'defect') throw new TypeError('a defect');
   return {
     metadata: { name, uid: name, resourceVersion: '1', ...(name === 'there' && { creationTimestamp: created }) },
   };
-};
+}) as KubeClient['get'];
 const read = async (...names: readonly string[]) => readPvcs({ get }, 'db', names, new AbortController().signal);
 
 test('only a 404 counts as absent, and a PVC that cannot be dated is unreadable', async () => {
@@ -73,7 +73,12 @@ test('a PVC that is being deleted is marked', async () => {
     creationTimestamp: created,
     deletionTimestamp: created,
   };
-  const found = await readPvcs({ get: async () => ({ metadata }) }, 'db', ['a'], new AbortController().signal);
+  const found = await readPvcs(
+    { get: async () => ({ metadata }) } as Pick<KubeClient, 'get'>,
+    'db',
+    ['a'],
+    new AbortController().signal,
+  );
   expect(found.get('a')).toEqual({ createdAt: Date.parse(created), isDeleting: true });
 });
 

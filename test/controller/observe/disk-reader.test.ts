@@ -1,10 +1,11 @@
 import { expect, test } from '@jest/globals';
 
 import { DiskReader } from '../../../src/controller/observe/disk-reader.ts';
-import type { KubeClient } from '../../../src/kube/kube-client.ts';
+import type { KubeClient, ObjectKey } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { KubeErrorCode } from '../../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
+import type { Resource } from '../../../src/kube/resource.ts';
 
 /** The API server's objects or errors, by `plural/name`. */
 type Served = Readonly<Record<string, object | KubeErrorCode>>;
@@ -40,10 +41,10 @@ const healthy: Served = {
 
 /** Reads the disks `minutes` after the PVC was created. */
 async function read(served: Served, volumes: readonly string[] = [], minutes = 1) {
-  const get: KubeClient['get'] = async ({ plural }, { name }) => {
+  const get = async <T extends KubeObject>({ plural }: Resource<T>, { name }: ObjectKey) => {
     const found = served[`${plural}/${name}`] ?? 'notFound';
     if (typeof found === 'string') throw new KubeError(found, `${plural} ${name}: ${found}`);
-    return found as KubeObject;
+    return found as T;
   };
   const recorded = volumes.map((name) => ({ name, uid: `${name}-uid`, storage: `a ${name}` }));
   const clock = { now: () => ({ monotonic: 0, wall: Date.parse(after(minutes)) }) };

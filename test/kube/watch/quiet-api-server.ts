@@ -29,10 +29,10 @@ export class QuietApiServer {
     this.clock = clock;
   }
 
-  async list(_: Resource, { limit }: Selection & { readonly limit: number }) {
+  async list<T extends KubeObject>(_: Resource<T>, { limit }: Selection & { readonly limit: number }) {
     this.requests.push('list');
     if (this.isUnreachable) throw new KubeError('network', 'unreachable');
-    return { items: this.#state().slice(0, limit), resourceVersion: String(this.version) };
+    return { items: this.#state().slice(0, limit) as T[], resourceVersion: String(this.version) };
   }
 
   async watch(
