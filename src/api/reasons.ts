@@ -19,8 +19,8 @@ const texts = {
   },
   Settling: {
     meaning:
-      'The pod is gone. The operator is waiting for spec.removal.delay to elapse, or for the store to report the ' +
-      'member as silent for long enough. Or a pod is back, and waits until the store accepts its removed member again.',
+      'The pod is gone. The operator is waiting until the member has been silent for spec.removal.delay. Or a pod is ' +
+      'back, and waits until the store accepts its removed member again.',
     remedy: '',
   },
   RemovingVoter: { meaning: 'The member is being removed, or is next to be removed.', remedy: '' },
@@ -69,7 +69,9 @@ const texts = {
     remedy: 'If the member is permanently gone, add its ID to spec.decommission.',
   },
   Unmanaged: {
-    meaning: 'The member does not belong to any StatefulSet in spec.members.',
+    meaning:
+      'The member does not belong to any StatefulSet in spec.members, so the operator cannot query it. If a quorum ' +
+      'needs such members, the operator cannot verify it and removes nothing.',
     remedy: 'Add its StatefulSet to spec.members. If the member is permanently gone, add its ID to spec.decommission.',
   },
   IdentityAmbiguous: {
@@ -104,8 +106,8 @@ const texts = {
     remedy: 'Scale up to resume. No member is removed in the meantime.',
   },
   StillAlive: {
-    meaning: 'The pod is gone, but a process still responds or sends heartbeats as this member.',
-    remedy: 'Find and stop the process that still runs with this member ID.',
+    meaning: 'The pod is gone, but the member still runs elsewhere, or did so for longer than spec.removal.delay.',
+    remedy: 'Find out where it runs. To remove it, stop it, and add it to spec.decommission if the message says so.',
   },
   DecommissionSpent: {
     meaning: 'This spec.decommission entry was already applied, and the ID has rejoined since.',
@@ -185,7 +187,7 @@ const texts = {
   },
   LeaderUnmanaged: {
     meaning: 'The leader is outside the StatefulSets in spec.members, so the operator cannot query it.',
-    remedy: 'Add its StatefulSet to spec.members.',
+    remedy: 'Add its StatefulSet to spec.members, or transfer leadership to a member that has a pod there.',
   },
   InvalidSpec: {
     meaning: 'The spec is invalid, or a StatefulSet has too many replicas. The message names the field.',
@@ -232,7 +234,7 @@ const texts = {
     remedy: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
   Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', remedy: '' },
-  InSync: { meaning: 'There are no dead members, and every clustered pod is a member.', remedy: '' },
+  InSync: { meaning: 'No member is waiting to be removed, and every clustered pod is a member.', remedy: '' },
   ScaleDownPossible: { meaning: 'Every StatefulSet can be scaled down by one pod safely.', remedy: '' },
   NotBlocked: { meaning: 'No removal is blocked by a safety check.', remedy: '' },
   SizeReached: { meaning: 'The StatefulSet matches spec.replicas, and every pod is a live member.', remedy: '' },

@@ -68,8 +68,8 @@ export const removal = z
           'removes anything.',
       }),
     delay: durationField(
-      'How long a pod must be continuously scaled away and deleted before its member can be removed. Scaling ' +
-        'back up during the delay leaves the store unchanged.',
+      'How long a member must be without its pod and silent, while the store has a leader, before it can be removed. ' +
+        'Scaling back up during the delay leaves the store unchanged.',
       '60s',
       { from: '10s', to: '1h' },
     ),

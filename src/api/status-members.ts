@@ -47,8 +47,16 @@ const member = z.object({
   }),
   dead: z.boolean().optional().meta({
     description:
-      'True once the pod of the member has been scaled away for spec.removal.delay. No removal depends on it.',
+      'True once the member has been without its pod and silent for spec.removal.delay. No removal depends on it.',
   }),
+  outlivedPod: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'True if the member was still running spec.removal.delay after its pod was deleted. It may run in another ' +
+        'cluster, so only spec.decommission removes it. Cleared when a pod of this cluster responds as the member.',
+    }),
   version: z.string().min(1).max(64).overwrite(intern).optional().meta({
     description: 'Store version that the member reports. Absent while it does not respond.',
   }),

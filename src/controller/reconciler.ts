@@ -150,7 +150,7 @@ export class Reconciler {
     return noRequeue;
   }
 
-  /** A standby maintains the absence timers, so that a takeover does not restart them. */
+  /** A standby maintains the absence timers. It does not poll the store, so the removal delay restarts after a takeover. */
   #reconcileOnStandby(cluster: CachedCluster): ReconcileResult {
     const context = this.#cachedContext(cluster);
     if (context) this.#remember(cluster, context);

@@ -87,6 +87,7 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
 /** Nothing changes before the next event. */
 function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
   const unobserved = {
+    awake: undefined,
     predictedRemoval: undefined,
     failingSince: undefined,
     exemptPod: undefined,

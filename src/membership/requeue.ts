@@ -1,13 +1,13 @@
 import type { Assessment } from './assess/assessment.ts';
-import { delayElapsed } from './checks/kubernetes-checks.ts';
+import { delayElapsed, noHeartbeat } from './checks/delay-checks.ts';
 import { removalChecks } from './checks/removal-checks.ts';
-import { noHeartbeat } from './checks/store-checks.ts';
 import { intentToRemove } from './model/action.ts';
 import type { Context } from './state/context.ts';
-import { sampleSpacing } from './state/heartbeats.ts';
 import type { PredictedRemoval } from './state/memory.ts';
 import type { InFlight } from './state/removal-progress.ts';
-import { byRemovalOrder, memberTargets } from './state/target.ts';
+import { isCumulative, longestSilence } from './state/signs-of-life.ts';
+import { silenceTimerOf } from './state/silence-timers.ts';
+import { byRemovalOrder, memberTargets, recordedTargets } from './state/target.ts';
 import type { Target } from './state/target.ts';
 import { stallAfter } from './status/conditions/progress.ts';
 import { staleClaimGrace } from './views/cluster-state.ts';
@@ -36,7 +36,7 @@ export function requeueAt(
       .map(({ refusal }) => refusal.until)
       .filter((until) => until !== undefined)
       .map((until) => (until > now ? until : now + soonest)),
-    ...[...memory.absenceTimers.values()].map(({ since }) => since + settings.delay),
+    ...[...memory.absenceTimers.values(), ...memory.silenceTimers.values()].map(({ since }) => since + settings.delay),
   ];
   const moments = [
     now + settings.pollInterval,
@@ -50,7 +50,7 @@ export function requeueAt(
     ...(memory.unsettled === undefined
       ? []
       : [now + paced(now - memory.unsettled.since, shortestPause(context), latest)]),
-    ...(lacksBaseline(context) ? [now + sampleSpacing] : []),
+    ...nextReports(context),
   ];
   return Math.min(Math.max(due, now + 1), ...moments.filter((at) => at > now && (at < due - batchWindow || at > due)));
 }
@@ -79,12 +79,20 @@ function pacedVerification({ attempt, until }: InFlight, now: number): number {
   return paced(now - (attempt.sentAt ?? attempt.seenAt), verifySoonest, now < until ? verifyLatest : latest);
 }
 
-/** An absence timer started after the leader's last sample. The member's silence is measured from the next one. */
-function lacksBaseline({ memory: { heartbeats, absenceTimers }, state }: Context): boolean {
-  if (!state.leader || !heartbeats) return false;
-  return [...absenceTimers.values()].some(({ since }) =>
-    heartbeats.samples.every(({ queriedAt }) => queriedAt < since),
-  );
+/** When the leader must report on each absent member again, so that its silence timer has no break. */
+function nextReports(context: Context): readonly number[] {
+  const { memory, state, settings, traits, now } = context;
+  if (memory.absenceTimers.size === 0 || !state.leader) return [];
+  const hasFailed = state.leader.view.recordsError !== undefined;
+  return recordedTargets(context).flatMap((target) => {
+    if (!memory.absenceTimers.has(target.absenceKey) || !memory.awake) return [];
+    if (hasFailed) return now.monotonic + longestSilence / 2;
+    const timer = silenceTimerOf(target, memory);
+    if (!timer) return now.monotonic + soonest;
+    // After the delay, a leader change may restart it. That costs less than polling a blocked member's store forever.
+    const isOver = now.monotonic >= timer.since + settings.delay;
+    return isOver && isCumulative(timer.report, traits) ? [] : now.monotonic + longestSilence;
+  });
 }
 
 /** Members that become due this close together are taken in removal order. Milliseconds. */

@@ -70,7 +70,7 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
   ),
   raftcluster_oldest_dead_voter_age_seconds: gauge(
     cluster,
-    'Time since the pod of the oldest dead voter was seen scaled away and deleted, or 0 if there is none.',
+    'Time since the pod of the oldest dead voter was seen scaled away and deleted, or 0 if there is none. An outage restarts it.',
   ),
   raftcluster_members: gauge(
     [...cluster, 'verdict', 'reason'],

@@ -86,7 +86,7 @@ describe('a standby', () => {
     expect(world.kube.calls).toEqual([]);
   });
 
-  test('keeps absence timers, so that a takeover immediately removes a member whose delay has elapsed', async () => {
+  test('waits for the whole delay after a takeover, because it has not seen whether the member was silent', async () => {
     const world = World.healthy();
     await world.reconcile();
     world.leading = false;
@@ -94,6 +94,11 @@ describe('a standby', () => {
     await world.reconcile();
     await world.clock.advance(61_000);
     world.leading = true;
+    await world.reconcile();
+    await world.clock.advance(59_000);
+    await world.reconcile();
+    expect(world.store.sent).toEqual([]);
+    await world.clock.advance(1000);
     await world.reconcile();
     expect(world.store.sent).toEqual(['arc-4']);
   });

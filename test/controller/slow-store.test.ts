@@ -7,7 +7,10 @@ import { World } from './fakes/world.ts';
 async function outcomeOf(type: SlowStore, delay: number): Promise<string> {
   const world = await World.scaledDown();
   respondSlowly(world, type, delay);
-  for (let round = 0; round < 3 && world.store.sent.length === 0; round++) await world.reconcile();
+  // rqlite has no record of the time since the last poll, so its delay starts again.
+  const end = world.clock.now().monotonic + 80_000;
+  while (world.store.sent.length === 0 && world.clock.now().monotonic < end)
+    await world.clock.advance(Math.max(await world.reconcile(), 5000));
   if (world.store.sent.length > 0) return 'removed';
   const { reason, message } = world.status().members?.find(({ id }) => id === 'arc-4') ?? {};
   return message?.includes('The store is too slow') === true ? 'slow' : `${reason}: ${message}`;

@@ -38,6 +38,17 @@ export class Cluster extends World {
     return this.after(this.settings().delay);
   }
 
+  /** Reconciles now, and at each `requeueAt`, until `duration` has passed. `each` runs before every reconcile. */
+  polledFor(duration: number, each?: (world: this) => void): this {
+    const end = this.monotonic + duration;
+    for (;;) {
+      each?.(this);
+      const next = this.reconcile().requeueAt - 10;
+      if (this.monotonic === end) return this;
+      this.after(Math.min(next, end) - this.monotonic);
+    }
+  }
+
   /** One reconcile on cached reads. Its status and memory are kept. */
   reconcile(): Outcome {
     return this.#keep(decide(this.observe(), this.memory, this.now(), this.environment));

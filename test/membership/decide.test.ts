@@ -165,7 +165,7 @@ describe('a suspended RaftCluster', () => {
     expect(ended.status.conditions?.at(-1)).toMatchObject({ type: 'Suspended', status: 'True' });
   });
 
-  test('continues where it stopped when resumed', () => {
+  test('waits for the removal delay again when resumed', () => {
     const world = scaledDown().settled();
     world.spec({ suspend: true }).reconcile();
     expect(
@@ -174,7 +174,8 @@ describe('a suspended RaftCluster', () => {
         .reconcile()
         .status.conditions?.map(({ type }) => type),
     ).not.toContain('Suspended');
-    expect(world.reconcile().removal?.id).toBe('arc-4');
+    expect(world.reconcile().removal).toBeUndefined();
+    expect(world.after(60_000).reconcile().removal?.id).toBe('arc-4');
   });
 });
 

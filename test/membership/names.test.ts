@@ -102,7 +102,10 @@ describe('spec.decommission', () => {
   ])('accepts %s, and honours it once', (_, entryOf) => {
     const world = foreign();
     const entry = entryOf(world);
-    world.spec({ decommission: [entry] }).settled();
+    world
+      .spec({ decommission: [entry] })
+      .polledFor(0)
+      .settled();
     expect(world.verdictOn('old-7')).toBe(removed);
     world.send();
     world.notMember('old-7').reconcile();

@@ -78,5 +78,5 @@ export function viewBy(proof: Proof, view: View): View {
 function connectionOf(record: MemberRecord): MemberRecord {
   const lastHeard = 'lastHeard' in record ? record.lastHeard : null;
   if (lastHeard !== null && /^\d+$/.test(lastHeard)) return { isConnected: true, received: lastHeard };
-  return { isConnected: lastHeard === 'just now' };
+  return lastHeard === 'just now' ? { isConnected: true } : { isConnected: false, received: '0' };
 }

@@ -19,23 +19,12 @@ describe('the next reconcile', () => {
     ['is at the poll interval while the cluster is healthy', () => healthy(), 60_000],
     ['is at the poll interval of the spec', () => healthy().spec({ admin: { pollInterval: '10s' } }), 10_000],
     ['is soon after an absence timer starts, to take the first heartbeat sample', () => scaledDown(), 250],
-    [
-      'is at the end of the removal delay',
-      () => {
-        const world = scaledDown();
-        world.reconcile();
-        return world.after(300);
-      },
-      59_700,
-    ],
+    ['is after 10 s during the removal delay', () => scaledDown().polledFor(300), 10_000],
+    ['is at the end of the removal delay', () => scaledDown().polledFor(55_000), 5000],
     [
       'is at the end of that delay even if another check fails',
-      () => {
-        const world = cluster().set('arc', { start: 1 }).voters(4).leader('arc-1');
-        world.reconcile();
-        return world.after(300);
-      },
-      59_700,
+      () => cluster().set('arc', { start: 1 }).voters(4).leader('arc-1').polledFor(55_000),
+      5000,
     ],
     ['is soon after a problem appears', () => healthy().hangs('arc-1'), 250],
     [
@@ -74,11 +63,15 @@ describe('the next reconcile', () => {
       },
       9_995,
     ],
-    ['is when the silence of a member will be known', () => scaledDown().settled().leader('arc-1'), 9_995],
+    [
+      'is when the silence of a member will be known',
+      () => scaledDown().polledFor(59_000).after(1000).leader('arc-1'),
+      9_995,
+    ],
     [
       'is at once if the last sample was taken slightly too early',
       () => {
-        const world = scaledDown().settled().leader('arc-1');
+        const world = scaledDown().polledFor(59_000).after(1000).leader('arc-1');
         world.reconcile();
         return world.after(9_998);
       },
@@ -171,10 +164,13 @@ describe('the next reconcile', () => {
     expect(inMs(world.responds('arc-1', {}))).toBe(60_000);
   });
 
-  test('needs no baseline if the store reports no heartbeats', () => {
-    const world = scaledDown();
-    world.environment = { ...world.environment, traits: { ...world.environment.traits, heartbeatInterval: null } };
-    expect(inMs(world)).toBe(60_000);
+  test.each([
+    ['the poll interval', false, 60_000],
+    ['10 s if the store only probes its members', true, 10_000],
+  ])('after the delay of a blocked member is %s', (_, probesMembers, expected) => {
+    const world = scaledDown().spec({ removal: { mode: 'Observe' } });
+    world.environment = { ...world.environment, traits: { ...world.environment.traits, probesMembers } };
+    expect(inMs(world.polledFor(61_000))).toBe(expected);
   });
 
   test('is always in the future, so the operator never spins', () => {

@@ -620,8 +620,9 @@ spec:
                         - Observe
                     delay:
                       description:
-                        'How long a pod must be continuously scaled away and deleted before its member can be removed. Scaling back
-                        up during the delay leaves the store unchanged. Range: 10s to 1h. Default: 60s.'
+                        'How long a member must be without its pod and silent, while the store has a leader, before it can be
+                        removed. Scaling back up during the delay leaves the store unchanged. Range: 10s to 1h. Default:
+                        60s.'
                       type: string
                       default: 60s
                       x-kubernetes-int-or-string: true
@@ -954,7 +955,13 @@ spec:
                         description: Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.
                         type: boolean
                       dead:
-                        description: True once the pod of the member has been scaled away for spec.removal.delay. No removal depends on it.
+                        description: True once the member has been without its pod and silent for spec.removal.delay. No removal depends on it.
+                        type: boolean
+                      outlivedPod:
+                        description:
+                          True if the member was still running spec.removal.delay after its pod was deleted. It may run in another
+                          cluster, so only spec.decommission removes it. Cleared when a pod of this cluster responds as
+                          the member.
                         type: boolean
                       version:
                         description: Store version that the member reports. Absent while it does not respond.

@@ -15,7 +15,7 @@ import { severity, severityOf, symptomOf } from '../../membership/plan/disruptio
 import type { RolloutContext } from '../../membership/plan/disruption/rollout/pod-health.ts';
 import { stopRuleWithout } from '../../membership/plan/disruption/rollout/stop-rule.ts';
 import type { StopCheck } from '../../membership/plan/disruption/rollout/stop-rule.ts';
-import { signOfLife } from '../../membership/state/heartbeats.ts';
+import { showsContact } from '../../membership/state/signs-of-life.ts';
 import { holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import { conditionOf } from '../report/report.ts';
 import { unsafe, unverified } from './procedure.ts';
@@ -102,10 +102,7 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
       ? unsafe(`Pod ${pod.name} is terminating. Try again once it is recreated, or 30s after its grace period.`)
       : undefined;
   const { leader } = context.state;
-  const isHeard = members.some(
-    ({ id }) =>
-      leader && signOfLife(id, leader, undefined, -Infinity, context.traits.heartbeatInterval).kind === 'seen',
-  );
+  const isHeard = members.some(({ id }) => showsContact(leader?.view.records.get(id)));
   if (!isLive && !isHeard) return undefined;
   return unsafe(`Kubernetes cannot stop pod ${pod.name}, and the store still hears from it. Power its node off first.`);
 }

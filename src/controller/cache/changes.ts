@@ -81,5 +81,6 @@ function decisionInputsOf({ statefulSets = [], deletionGuard, ...status }: RaftC
   const { removal, removals, pendingRemovals, scaling, leftovers, decommissioned, term, leaderPodUid, disks } = status;
   const sets = statefulSets.map(({ name, uid, confirmedMemberId }) => [name, uid, confirmedMemberId]);
   const records = [removal, removals, pendingRemovals, scaling, leftovers, decommissioned];
-  return [records, term, leaderPodUid, disks, sets, deletionGuard];
+  const outlived = (status.members ?? []).filter(({ outlivedPod }) => outlivedPod === true).map(({ id }) => id);
+  return [records, term, leaderPodUid, disks, sets, deletionGuard, outlived];
 }

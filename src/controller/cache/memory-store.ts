@@ -12,6 +12,7 @@ import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
 type RequestOutcome =
   | 'refusedStep'
+  | 'learnerChange'
   | 'leadershipTransfer'
   | 'lastEvacuation'
   | 'isWritingBudget'
@@ -87,17 +88,6 @@ export class MemoryStore {
   update(cluster: CachedCluster, outcome: Partial<Pick<Memory, RequestOutcome>>): void {
     const memory = this.get(cluster);
     if (memory) this.put(cluster, { ...memory, ...outcome });
-  }
-
-  /** Records a request to add or promote a learner, and cancels the pod's absence timer, which is now meaningless. */
-  recordLearnerChange(cluster: CachedCluster, pod: string, learnerChange: NonNullable<Memory['learnerChange']>): void {
-    const memory = this.get(cluster);
-    if (memory)
-      this.put(cluster, {
-        ...memory,
-        learnerChange,
-        absenceTimers: afterPodEvent(memory.absenceTimers, { name: pod }),
-      });
   }
 
   forget(namespace: string, name: string): void {

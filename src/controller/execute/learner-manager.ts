@@ -46,7 +46,9 @@ export class LearnerManager {
   }
 
   /** Remembers whether the recorded request is over, or else until when it may still take effect. */
-  settle(cluster: CachedCluster, { pod, record }: AddLearner | PromoteLearner, isOver: boolean, until = 0): void {
-    this.#memories.recordLearnerChange(cluster, pod, { startedAt: String(record.admission?.startedAt), until, isOver });
+  settle(cluster: CachedCluster, { record }: AddLearner | PromoteLearner, isOver: boolean, until = 0): void {
+    this.#memories.update(cluster, {
+      learnerChange: { startedAt: String(record.admission?.startedAt), until, isOver },
+    });
   }
 }

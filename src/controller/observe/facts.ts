@@ -8,6 +8,7 @@ import type { ClusterFacts, Facts, OtherCluster, PodFacts } from '../../membersh
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { withPodNames } from '../../membership/views/anonymous-members.ts';
+import { withoutExternal } from '../../membership/views/external-members.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 
@@ -26,13 +27,14 @@ export function factsOf(
   const { namespace } = cluster;
   if ('invalid' in settings)
     return { cluster: facts, otherClusters: [], sets: new Map(), pods: new Map(), readings, mayRemove };
-  const named = withPodNames(readings, facts.status, settings);
+  const sets: Facts['sets'] = new Map(
+    [...setsOfInterest(settings, facts.status)].map((name) => [name, caches.set(namespace, name) ?? 'absent']),
+  );
+  const named = withoutExternal(withPodNames(readings, facts.status, settings), { sets }, settings);
   return {
     cluster: facts,
     otherClusters: rivalsOf(caches, cluster, settings),
-    sets: new Map(
-      [...setsOfInterest(settings, facts.status)].map((name) => [name, caches.set(namespace, name) ?? 'absent']),
-    ),
+    sets,
     pods: podFacts(caches, facts, settings, named),
     readings: named,
     mayRemove,

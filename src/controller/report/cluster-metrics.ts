@@ -131,7 +131,7 @@ function ifKnown(value: number | undefined): readonly Value[] {
   return value === undefined ? [] : [value];
 }
 
-/** The age in seconds of the oldest absence timer of a dead voter, or 0 if there is none. */
+/** The age in seconds of the oldest absence timer of a dead voter, or 0 if there is none. An outage restarts it. */
 function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: ClusterState): number {
   const ages = members
     .filter(({ live, suffrage }) => !live && suffrage === 'Voter')
@@ -140,7 +140,7 @@ function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: C
       ...(statefulSet === undefined || ordinal === undefined ? [] : [ordinalKey(statefulSet, ordinal)]),
     ])
     .flatMap((key) => memory?.absenceTimers.get(key) ?? [])
-    .map(({ since }) => (now - since) / 1000);
+    .map(({ since }) => (now - Math.max(since, memory?.awake?.since ?? since)) / 1000);
   return Math.max(0, ...ages);
 }
 

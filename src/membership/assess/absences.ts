@@ -4,6 +4,7 @@ import { hasLostDisk } from '../checks/disk-checks.ts';
 import { asNamed, candidateOrdinalsOf, knownMembers, matchesEntry, podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
 import type { Facts, PodOrdinal } from '../model/observation.ts';
+import { isHibernating } from '../views/hibernation.ts';
 import type { RaftState } from '../views/raft-state.ts';
 import { podName } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
@@ -63,7 +64,8 @@ export function absencesIn(
 ): ReadonlyMap<string, Absence> {
   const { facts, settings, raft, acceptedSets } = context;
   const absences = new Map<string, Absence>();
-  if (!mayBeAbsent(facts, settings)) return absences;
+  // A store that is scaled to 0 needs all its members back, so none is absent until it is scaled up.
+  if (!mayBeAbsent(facts, settings) || isHibernating(facts, settings)) return absences;
   for (const { set: name, ordinal } of ordinalsOfInterest(facts, settings, raft, before)) {
     const set = facts.sets.get(name);
     if (!isGone(set, ordinal, facts.pods) || acceptedSets.get(name)?.uid !== set.uid) continue;

@@ -11,13 +11,15 @@ import { quietAfter, removalProgressOf } from '../state/verify-removal.ts';
 import type { RemovalProgress } from '../state/removal-progress.ts';
 import type { Settings } from '../model/settings.ts';
 import { setsAfterScaleDown } from '../state/planned-removal.ts';
-import { countsBytes, longestSilence, recordHeartbeats } from '../state/heartbeats.ts';
+import { awakeAfter } from '../state/awake.ts';
+import { outlivedPodsIn } from '../state/outlived-pods.ts';
+import { continueSilenceTimers } from '../state/silence-timers.ts';
 import { absencesIn } from './absences.ts';
 import { continueAbsenceTimers } from '../state/absence-timers.ts';
 import { acceptStatefulSet } from '../state/accepted-statefulset.ts';
 import { addFailure } from '../state/memory.ts';
 import { hasLostDisk } from '../checks/disk-checks.ts';
-import { memberTarget } from '../state/target.ts';
+import { memberTarget, recordedTargets } from '../state/target.ts';
 import { learnerChangeIn, unstartedLearnersIn } from '../state/learners.ts';
 import { pendingRemovalsIn } from '../state/pending-removals.ts';
 import { replicaProblemsIn } from '../state/replica-problems.ts';
@@ -46,25 +48,12 @@ export function buildContext(
   const context = { facts, settings, raft, state, acceptedSets, traits, now };
   const removalProgress = removalProgressOf(context, before);
   const { pendingRemovals, receivers } = pendingRemovalsIn(context, removalProgress, before);
-  const { leader } = state;
-  const { heartbeatInterval } = traits;
-  const absenceTimers = continueAbsenceTimers(
-    before.absenceTimers,
-    absencesIn(context, before.absenceTimers),
-    now.monotonic,
-  );
-  const absentSince = Math.max(...Array.from(absenceTimers.values(), ({ since }) => since));
-  const isSampled =
-    absenceTimers.size > 0 && leader !== undefined && (heartbeatInterval !== null || countsBytes(leader));
-  const heartbeats = isSampled
-    ? recordHeartbeats(before.heartbeats, leader, heartbeatInterval ?? longestSilence / 2, absentSince)
-    : before.heartbeats;
+  const timers = timersAfter(context, before);
   const memory: Memory = {
     ...before,
     staleClaims: orNothing(staleClaims),
-    absenceTimers: orNothing(absenceTimers),
-    // Silence is measured from the first response after an absence timer started.
-    heartbeats: absenceTimers.size === 0 ? undefined : heartbeats,
+    ...timers,
+    outlivedPods: outlivedPodsIn(context, { ...timers, outlivedPods: before.outlivedPods }),
     failures: orNothing(rememberFailures(context, removalProgress, before)),
     // Keep the send time even if the status does not show the record yet, or no longer does.
     attempt: removalProgress.kind === 'none' ? before.attempt : removalProgress.attempt,
@@ -72,7 +61,7 @@ export function buildContext(
     quietUntil: Math.max(before.quietUntil, quietAfter(removalProgress)),
     learnerChange: learnerChangeIn(context, before),
     unstartedLearners: orNothing(unstartedLearnersIn(context, before)),
-    evacuations: dataPolicyOf(context).evacuation?.track(context, { ...before, absenceTimers }),
+    evacuations: dataPolicyOf(context).evacuation?.track(context, { ...before, ...timers }),
     replicaProblems: replicaProblemsIn(context, before),
     predictedRemoval: undefined,
   };
@@ -85,6 +74,18 @@ export function buildContext(
     pendingRemovals,
     memory,
   };
+}
+
+function timersAfter(
+  context: Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'acceptedSets' | 'traits' | 'now'>,
+  before: Memory,
+): Pick<Memory, 'awake' | 'absenceTimers' | 'silenceTimers'> {
+  const awake = awakeAfter(context, before.awake);
+  const absences = absencesIn(context, before.absenceTimers);
+  if (absences.size === 0) return { awake, absenceTimers: nothing, silenceTimers: nothing };
+  const absenceTimers = continueAbsenceTimers(before.absenceTimers, absences, context.now.monotonic);
+  const timers = { awake, absenceTimers, silenceTimers: before.silenceTimers };
+  return { ...timers, silenceTimers: continueSilenceTimers(recordedTargets(context), timers, context) };
 }
 
 /** A voter that a late request may still remove is live, but does not count as one that stays. */

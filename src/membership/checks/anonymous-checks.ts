@@ -1,5 +1,4 @@
 /** What the identity and heartbeat checks add for a member that only its pod can name. */
-import { patchCommand } from '../../api/manual-change.ts';
 import { labelOf, someOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
@@ -7,6 +6,7 @@ import { desiredPodsOf } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { hasUnknownPod } from '../views/anonymous-members.ts';
+import { decommissionCommand } from './decommission-command.ts';
 
 type Inputs = Pick<Context, 'facts' | 'settings' | 'raft'>;
 
@@ -18,7 +18,7 @@ export function unknownPod({ id, address }: Target, context: Inputs): Refusal | 
   const action =
     candidates.length > 0
       ? `It may belong to ${someOf(candidates)}, so do not remove it.`
-      : `Every pod runs another member. If it is permanently gone, run \`${decommission(id, context)}\`.`;
+      : `Every pod runs another member. If it is permanently gone, run \`${decommissionCommand(id, context)}\`.`;
   return refuse('Unmanaged', 'Unmanaged', `${state} ${action}`);
 }
 
@@ -40,7 +40,7 @@ export function inNoOtherPod(target: Target, isSilent: boolean, context: Inputs)
       `${state} It may belong to ${someOf(candidates)}. Make every pod live.`,
     );
   if (isSilent || isDecommissioned) return undefined;
-  const action = `If it is permanently gone, run \`${decommission(target.id, context)}\`.`;
+  const action = `If it is permanently gone, run \`${decommissionCommand(target.id, context)}\`.`;
   return refuse('Blocked', 'IdentityAmbiguous', `${state} The leader reports no heartbeats. ${action}`);
 }
 
@@ -51,10 +51,4 @@ export function podsWithoutLiveMember({ facts, settings, raft: { views, live } }
     .filter((set) => typeof set === 'object')
     .flatMap(desiredPodsOf)
     .filter((name) => !views.some(({ pod, view }) => pod === name && live.has(view.memberId)));
-}
-
-/** A merge patch replaces the whole list. */
-function decommission(id: string, { facts, settings }: Inputs): string {
-  const entries = [...settings.decommission, id];
-  return patchCommand(facts.cluster.name, settings.namespace, { spec: { decommission: entries } });
 }

@@ -5,8 +5,7 @@ import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
-import { isHibernating } from '../views/no-leader.ts';
-import { isDeletedByLastStep } from '../state/planned-removal.ts';
+import { isHibernating } from '../views/hibernation.ts';
 
 /**
  * Passes if the ordinal is not desired by a StatefulSet that exists, is not being deleted, and has the accepted UID.
@@ -104,32 +103,4 @@ function respondsAsOtherMember(id: string, pod: string, { newest }: Context['raf
 export function notHibernating(_: Target, { facts, settings }: Context): Refusal | undefined {
   if (!isHibernating(facts, settings)) return undefined;
   return refuse('Blocked', 'Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
-}
-
-/** The delay if the operator's own step deleted the pod. It leaves time to revert `spec.replicas`. Milliseconds. */
-const plannedDelay = 5000;
-
-/** Passes once the pod has been out of range and absent for the removal delay, across at least two observations. */
-export function delayElapsed(target: Target, context: Context): Refusal | undefined {
-  const { memory, settings, raft, now } = context;
-  const absenceTimer = memory.absenceTimers.get(target.absenceKey);
-  if (!absenceTimer) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
-  const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
-  const until = absenceTimer.since + delay;
-  if (now.monotonic >= until) return undefined;
-  const isAwaited = raft.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true);
-  const field = delay === settings.delay ? ' (spec.removal.delay)' : '';
-  const message = isAwaited
-    ? `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`
-    : `${target.formerDisk ? 'Volume was lost' : 'Pod was deleted'}. Waiting ${delay / 1000}s${field} before removing its member.`;
-  return refuse('Waiting', 'Settling', message, until);
-}
-
-/** Whether the operator's own scaling step deleted the member's pod. */
-export function isPlannedDeletion({ podOrdinal }: Target, { facts, settings }: Context): boolean {
-  const set = podOrdinal && facts.sets.get(podOrdinal.set);
-  return (
-    typeof set === 'object' &&
-    isDeletedByLastStep(set, podOrdinal?.ordinal, settings.size, facts.cluster.status.scaling)
-  );
 }

@@ -1,20 +1,14 @@
 import { dataSafe } from './data-checks.ts';
+import { delayElapsed, isPlannedDeletion, noHeartbeat, notHeard, notOutlived } from './delay-checks.ts';
 import { diskGone, diskNew } from './disk-checks.ts';
 import { identity, soleOwner } from './identity-checks.ts';
-import {
-  delayElapsed,
-  isPlannedDeletion,
-  notHibernating,
-  outOfRange,
-  podGone,
-  specObserved,
-  unprotected,
-} from './kubernetes-checks.ts';
+import { notHibernating, outOfRange, podGone, specObserved, unprotected } from './kubernetes-checks.ts';
 import { automatic, backoff, hourlyLimit, nothingInFlight } from './pace-checks.ts';
-import { leaderAccepts, minVoters, noHeartbeat, notLeader, quorumKept, viewsAgree } from './store-checks.ts';
+import { leaderAccepts, minVoters, notLeader, quorumKept, viewsAgree } from './store-checks.ts';
 import { refuse } from '../model/check.ts';
 import type { CheckTable, Refusal } from '../model/check.ts';
 import type { Context } from '../state/context.ts';
+import { silenceTimerOf } from '../state/silence-timers.ts';
 import type { Target } from '../state/target.ts';
 
 /**
@@ -33,6 +27,8 @@ export const removalChecks = [
   ['specObserved', specObserved],
   ['podGone', podGone],
   ['notHibernating', notHibernating],
+  ['notOutlived', notOutlived],
+  ['notHeard', notHeard],
   ['delayElapsed', delayElapsed],
   ['noHeartbeat', noHeartbeat],
   ['leaderAccepts', leaderAccepts],
@@ -53,11 +49,14 @@ export const removalChecks = [
  * reported as dead until then.
  */
 export function isDead(target: Target, context: Context): boolean {
-  if ([outOfRange, specObserved, podGone, notHibernating].some((check) => check(target, context))) return false;
-  // A new operator process waits for the whole delay again before it acts, but does not withdraw what the status shows.
+  const goneChecks = [outOfRange, specObserved, podGone, notHibernating, notOutlived, notHeard];
+  if (goneChecks.some((check) => check(target, context))) return false;
+  // A new operator process or an outage restarts the delay, but only a sign of life withdraws what the status shows.
   const row = context.facts.cluster.status.members?.find(({ id }) => id === target.id);
-  if (row?.dead === true || row?.reason === 'ObserveOnly') return true;
+  const wasDead = row?.dead === true || row?.reason === 'ObserveOnly';
+  if (wasDead && silenceTimerOf(target, context.memory)?.heardAt === undefined) return true;
   return (
+    context.state.leader !== undefined &&
     !delayElapsed(target, context) &&
     !(isPlannedDeletion(target, context) && noHeartbeat(target, context)?.reason === 'Settling')
   );

@@ -5,70 +5,9 @@ import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import type { Context } from '../state/context.ts';
 import type { StoreTraits } from '../model/observation.ts';
-import { connectionGrace, signOfLife } from '../state/heartbeats.ts';
 import type { Target } from '../state/target.ts';
 import { viewLabel } from '../model/identity.ts';
 import { labelOf } from '../../api/text.ts';
-import { inNoOtherPod } from './anonymous-checks.ts';
-
-/** Passes if no pod responds as this member, and the store receives no heartbeats from it. */
-export function noHeartbeat(target: Target, context: Context): Refusal | undefined {
-  const { facts, state, raft, memory, traits } = context;
-  const { id, pod, absenceKey, formerDisk } = target;
-  const label = labelOf(target);
-  const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === id);
-  if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} still responds as member ${label}.`);
-  const { leader } = state;
-  if (!leader) return undefined; // `leaderAccepts` reports this.
-  const { recordsError } = leader.view;
-  if (recordsError !== undefined) {
-    const message =
-      `Cannot verify that ${label} has stopped, because the leader ${viewLabel(leader.view)} did not report which ` +
-      `members it hears from. ${recordsError}. Check that the operator can read this path on spec.admin.port.`;
-    return refuse('Blocked', 'AdminUnreachable', message, leader.respondedAt + connectionGrace);
-  }
-  const absentSince = memory.absenceTimers.get(absenceKey)?.since ?? Infinity;
-  const sign = signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval);
-  switch (sign.kind) {
-    case 'notSeen':
-      return inNoOtherPod(target, true, context);
-    case 'seen': {
-      const message =
-        `The leader ${viewLabel(leader.view)} still receives heartbeats from ${label}, so its process is still ` +
-        'running. Find and stop it.';
-      return refuse('Blocked', 'StillAlive', message, sign.recheckAt);
-    }
-    case 'notYetKnown':
-      return refuse(
-        'Waiting',
-        'Settling',
-        `Pod was deleted. Checking whether the store still receives heartbeats from ${label}.`,
-        sign.at,
-      );
-    case 'unsupported': {
-      if (isConfusable(target, raft)) {
-        const remedy = `If this one is permanently gone, add ${id} to spec.decommission`;
-        return refuse(
-          'Blocked',
-          'StillAlive',
-          `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${remedy}.`,
-        );
-      }
-      if (pod !== undefined && facts.pods.get(pod) === 'absent') return inNoOtherPod(target, false, context);
-      if (formerDisk) {
-        const message = `The leader ${viewLabel(leader.view)} does not report whether it receives heartbeats from ${label}.`;
-        return refuse('Blocked', 'StillAlive', message);
-      }
-      const message = `Cannot verify that ${label} is dead: its pod is unknown and the store reports no heartbeat information.`;
-      return refuse('Blocked', 'StillAlive', message);
-    }
-  }
-}
-
-/** If another member has the same name, it is unknown which one lost its pod, unless `spec.decommission` says so. */
-function isConfusable({ id, name, decommission }: Target, { configuration }: Context['raft']): boolean {
-  return decommission !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
-}
 
 /** Why the store would refuse any removal, and the remedy. */
 export const cannotRemoveMessages = {

@@ -3,7 +3,7 @@ import { counted, labelOf, someOf } from '../../api/text.ts';
 import type { ReplicaGroup, UserCommand } from '../model/evidence.ts';
 import { isDesired } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
-import { longestSilence } from '../state/heartbeats.ts';
+import { longestSilence } from '../state/signs-of-life.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';

@@ -202,6 +202,8 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly rejoins: boolean;
   /** How often `lastHeard` advances in its records, or `null` if it has no such stamps. */
   readonly heartbeatInterval: number | null;
+  /** Its records show only the members that the leader can reach at that moment. */
+  readonly probesMembers?: boolean;
   /** The longest time for which a removal may still take effect after its request was abandoned. */
   readonly maxRequestLifetime: number;
   /** How long followers wait for a read of the leader that takes several requests. One that is read earlier is read twice. */

@@ -74,7 +74,7 @@ function isForeignAddress(address: string, home: string, settings: Settings): bo
 }
 
 /** The DNS name in an address, without its port or a trailing dot. */
-function hostOf(address: string): string {
+export function hostOf(address: string): string {
   return address.replace(/\.?(?::\d+)?$/, '');
 }
 

@@ -12,7 +12,7 @@ import { scaleCommand } from '../model/scale-command.ts';
 import { wasScaled } from '../model/stored-conditions.ts';
 import type { Memory } from '../state/memory.ts';
 import { leavingPod } from '../state/planned-removal.ts';
-import { isHibernating } from '../views/no-leader.ts';
+import { isHibernating } from '../views/hibernation.ts';
 import { isUndoDue, planRestorePod } from './actions/restore-pod.ts';
 import { planScaleUp } from './actions/scale-up.ts';
 import { planLearners, scaleDownDeadlock } from './learners.ts';

@@ -77,7 +77,7 @@ function isNextOf(before: SetFacts, after: SetFacts): boolean {
   return after.generation === before.generation || after.generation === before.generation + 1;
 }
 
-/** Stops a pod's timer, when a watch event shows the pod in any phase or a learner is added for it. */
+/** Stops a pod's timer, when a watch event shows the pod in any phase. */
 export function afterPodEvent(absenceTimers: AbsenceTimers, { name }: Pick<PodFacts, 'name'>): AbsenceTimers {
   return keep(absenceTimers, ({ pod }) => pod !== name);
 }

@@ -3,7 +3,8 @@ import type { Intent } from '../model/action.ts';
 import type { ClusterFacts } from '../model/observation.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
 import type { RemovalAttempt } from './removal-progress.ts';
-import type { Heartbeats } from './heartbeats.ts';
+import type { Awake } from './awake.ts';
+import type { SilenceTimers } from './silence-timers.ts';
 
 /**
  * What the operator remembers about one RaftCluster between decisions. It is kept only in memory and is bound to the
@@ -14,7 +15,10 @@ export interface Memory {
   /** Nothing is sent before this time, because a removal from an earlier operator process may still take effect. */
   readonly quietUntil: number;
   readonly absenceTimers: AbsenceTimers;
-  readonly heartbeats: Heartbeats | undefined;
+  readonly silenceTimers: SilenceTimers;
+  readonly awake: Awake | undefined;
+  /** The IDs of the members that outlived their pod. The status lists them too. */
+  readonly outlivedPods?: ReadonlySet<string> | undefined;
   /** Since when each node has claimed leadership in a term below the highest, by `claimKey`. */
   readonly staleClaims: ReadonlyMap<string, number>;
   /** By member id. */
@@ -96,7 +100,8 @@ export function newMemory(uid: string, now: number, quiet: number): Memory {
     uid,
     quietUntil: now + quiet,
     absenceTimers: new Map(),
-    heartbeats: undefined,
+    silenceTimers: new Map(),
+    awake: undefined,
     staleClaims: new Map(),
     failures: new Map(),
     unstartedLearners: new Map(),

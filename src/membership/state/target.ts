@@ -85,7 +85,11 @@ export function decommissionedPod(name: string, settings: Settings): string | un
 }
 
 /** Every member of the configuration, in its order. */
-export function memberTargets({ facts, settings, raft }: Context): readonly Target[] {
+export function memberTargets({
+  facts,
+  settings,
+  raft,
+}: Pick<Context, 'facts' | 'settings' | 'raft'>): readonly Target[] {
   return raft.configuration.map((member) => memberTarget(member, facts, settings));
 }
 
@@ -97,13 +101,24 @@ export function memberTarget({ id, name, suffrage, address }: Member, facts: Fac
  * IDs in the leader's other records that are not in its committed configuration and have not been cleaned up. Empty
  * once `status.leftovers` is full, because an unrecorded cleanup would repeat forever.
  */
-export function leftoverTargets({ facts, settings, raft, state, removalProgress, traits }: Context): readonly Target[] {
-  const { leader, committed } = state;
-  const done = new Set([...raft.configuration, ...(facts.cluster.status.leftovers ?? [])].map(({ id }) => id));
+export function leftoverTargets(context: Context): readonly Target[] {
+  const { facts, state, removalProgress } = context;
+  if (!state.committed || (facts.cluster.status.leftovers?.length ?? 0) >= limits.leftovers) return [];
   // This reconcile has yet to write that cleanup to the status.
-  if (removalProgress.kind === 'cleanedUp') done.add(removalProgress.record.member);
-  if (!traits.leavesRecords || !leader || !committed) return [];
-  if ((facts.cluster.status.leftovers?.length ?? 0) >= limits.leftovers) return [];
+  const cleanedUp = removalProgress.kind === 'cleanedUp' ? removalProgress.record.member : undefined;
+  return otherRecords(context).filter(({ id }) => id !== cleanedUp);
+}
+
+type Recorded = Pick<Context, 'facts' | 'settings' | 'raft' | 'state' | 'traits'>;
+
+/** Every member and leftover that the leader shows, whether or not its configuration is committed. */
+export function recordedTargets(context: Recorded): readonly Target[] {
+  return [...memberTargets(context), ...otherRecords(context)];
+}
+
+function otherRecords({ facts, settings, raft, state: { leader }, traits }: Recorded): readonly Target[] {
+  if (!traits.leavesRecords || !leader) return [];
+  const done = new Set([...raft.configuration, ...(facts.cluster.status.leftovers ?? [])].map(({ id }) => id));
   return [...leader.view.records.keys()]
     .filter((id) => !done.has(id))
     .map((id) => targetOf({ id, name: id, kind: 'leftover', address: '' }, facts, settings));

@@ -32,7 +32,7 @@ export function provisionalStatus(
   unverifiedPods: ReadonlySet<string>,
   now: Moment,
 ): RaftClusterStatus | undefined {
-  const status = withoutUnavailable(published, unverifiedPods, now);
+  const status = withDepartures(withoutUnavailable(published, unverifiedPods, now), published, now);
   const facts = { ...published, cluster: { ...published.cluster, status } };
   const { statefulSets: rows = [], conditions = [] } = status;
   const names = memberNamesIn(facts, unverifiedPods);
@@ -60,6 +60,20 @@ export function provisionalStatus(
     ...(isTight &&
       was?.status === 'True' && { conditions: withCondition(conditions, 'ScaleDownSafe', noMargin, { facts, now }) }),
   };
+}
+
+/** `status`, no longer in sync if the pod of a member has been scaled away. */
+function withDepartures(status: RaftClusterStatus, facts: Facts, now: Moment): RaftClusterStatus {
+  const { members = [], conditions = [] } = status;
+  if (!conditions.some((each) => each.type === 'MembersInSync' && each.status === 'True')) return status;
+  const departing = members.filter(
+    ({ statefulSet: set, ordinal }) =>
+      set !== undefined && ordinal !== undefined && !isDesired({ set, ordinal }, facts),
+  );
+  if (departing.length === 0) return status;
+  const message = `Members not yet removed: ${departing.map(labelOf).join(', ')}. Rechecking members.`;
+  const finding = { status: 'False', reason: 'SetNotObserved', message } as const;
+  return { ...status, conditions: withCondition(conditions, 'MembersInSync', finding, { facts, now }) };
 }
 
 function nameIn({ id, name = id }: MemberRow): string {

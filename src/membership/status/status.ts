@@ -195,6 +195,7 @@ function rowOf(assessment: Assessment, context: Context): MemberRow {
     ...placementOf(context.facts.pods.get(target.pod ?? '')),
     live,
     ...(isDead && { dead: true }),
+    ...(context.memory.outlivedPods?.has(target.id) === true && { outlivedPod: true }),
     ...(version !== undefined && { version }),
     ...selfReportOf(target.pod, context.raft),
     ...(replicaProblem !== undefined && { replicaProblem }),

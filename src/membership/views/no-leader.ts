@@ -5,8 +5,10 @@ import { knownMembers, labelIn, nameOf, namingAdvice, podOfMember, podOrdinalOf 
 import type { Named } from '../model/identity.ts';
 import type { Facts, PodFacts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
+import { isHibernating } from './hibernation.ts';
 import { describeNotRunning, isSilent, stuckPods, whyNotRunning } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
+import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { presumedVoters } from './presumed-voters.ts';
 import type { RaftState } from './raft-state.ts';
 import { quorumOf } from './quorum.ts';
@@ -38,7 +40,8 @@ export function leaderless(facts: Facts, settings: Settings, raft: RaftState): D
   // The last known voters may be outdated, so a more specific cause comes first. Credentials do not stop pods.
   const isCredentials = unknown.reason === 'AdminUnauthorized' || unknown.reason === 'AdminForbidden';
   if (!isShown && unknown.reason !== 'AdminUnreachable' && !(isCredentials && notRunning.size > 0)) return unknown;
-  const lost = [...absentVoters, ...sealed, ...removed, ...withoutLeader];
+  const outside = new Set(outsideVoters(facts, settings, raft).map(({ id }) => id));
+  const lost = [...absentVoters.difference(outside), ...sealed, ...removed, ...withoutLeader];
   const leavesNoQuorum = (more: readonly string[]) => voters.length - new Set([...lost, ...more]).size < quorum;
   const isOfStoppedPods = !leavesNoQuorum([]);
   const stopped = [...notRunning.keys()];
@@ -118,13 +121,16 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
       `No pod matches spec.members[].memberId: ${names.join(', ')}. ${namingAdvice(stranger.pod, stranger.view.name)}`,
     );
   }
-  const unmanaged = unmanagedLeader(settings, raft);
+  const unmanaged = unmanagedLeader(facts, settings, raft);
   if (unmanaged !== undefined) {
     return problem(
       'LeaderUnmanaged',
-      `The leader ${labelOf(unmanaged)} does not belong to any StatefulSet in spec.members. Add its StatefulSet.`,
+      `The leader ${labelOf(unmanaged)} runs in no pod of spec.members, so the operator cannot query it. Add its ` +
+        'StatefulSet, or transfer leadership to one of those pods.',
     );
   }
+  const outOfReach = whyOutOfReach(facts, settings, raft);
+  if (outOfReach !== undefined) return problem('Unmanaged', outOfReach);
   const stuck = stuckPods({ facts, settings, raft });
   const { reason, message } = firstReadFailure(raft, stuck) ?? noResponse(facts, raft);
   return problem(reason, message + describeNotRunning(stuck));
@@ -145,21 +151,15 @@ function missingSets(facts: Facts, { statefulSets, namespace }: Settings): Probl
   return deleted.length > 0 ? problem('TargetMissing', `${named(deleted)} is being deleted.`) : undefined;
 }
 
-/** No StatefulSet of the spec is known to desire a pod. One that is being deleted desires none. */
-export function isHibernating(facts: Facts, settings: Settings): boolean {
-  return settings.statefulSets.every(({ set: name }) => {
-    const set = facts.sets.get(name);
-    return set === undefined || set === 'absent' || set.deleting || set.replicas === 0;
-  });
-}
-
 /** A leader outside the spec that, counting itself, has a quorum of followers. */
-function unmanagedLeader(settings: Settings, { views, quorum, configuration }: RaftState): Named | undefined {
+function unmanagedLeader(facts: Facts, settings: Settings, raft: RaftState): Named | undefined {
+  const { views, quorum, configuration } = raft;
+  const outside = outsideVoters(facts, settings, raft);
   return views
     .flatMap(({ view: { leaderId: id, leaderName } }) =>
       id === null ? [] : { id, name: leaderName ?? nameOf(id, configuration) },
     )
-    .filter(({ name }) => podOrdinalOf(name, settings) === undefined)
+    .filter(({ id, name }) => podOrdinalOf(name, settings) === undefined || outside.some((each) => each.id === id))
     .find(({ id }) => views.filter(({ view }) => view.leaderId === id).length >= quorum - 1);
 }
 

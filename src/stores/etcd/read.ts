@@ -226,7 +226,8 @@ const failureByKind: Readonly<Record<ErrorKind, ReadFailure>> = {
  * Parses from the metrics of `self` whether it is connected to each peer in `ids`. This is etcd's only sign of life. A
  * gauge appears with the first connection, so a peer without one never connected to this process. A gauge can stay up
  * indefinitely if a snapshot was applied while connections were open (`applySnapshot` stops the peers, and not all of
- * them report that they were active), so the received bytes are returned too.
+ * them report that they were active), so the received bytes are returned too. They also show a connection that
+ * opened and closed between two reads.
  *
  * Empty if `text` holds the metrics of another program, such as a proxy. Throws `InvalidResponse` if it holds none.
  */
@@ -239,11 +240,10 @@ function readPeers(text: string, self: string, ids: readonly string[]): Readonly
   const connected = new Set(gauges.map(([, , remote]) => remote));
   const bytes = new Map([...text.matchAll(receivedBytesPattern)].map(([, from, amount]) => [from, amount]));
   const recordOf = (id: string): MemberRecord => {
-    if (!connected.has(id)) return { isConnected: false };
     // A peer that has sent nothing yet has no counter.
     const received = bytes.get(id) ?? '0';
     // The copy keeps V8 from retaining all of `text` for a substring.
-    return { isConnected: true, ...(bytes.size > 0 && { received: Buffer.from(received).toString() }) };
+    return { isConnected: connected.has(id), ...(bytes.size > 0 && { received: Buffer.from(received).toString() }) };
   };
   return new Map(ids.filter((id) => id !== self).map((id) => [id, recordOf(id)]));
 }

@@ -15,6 +15,7 @@ export function createRqliteDriver(): StoreDriver {
     traits: {
       // The sign of life is a connection, not a timestamp.
       heartbeatInterval: null,
+      probesMembers: true,
       // A leader commits or gives up within its lease of 0.5 s. One that is frozen meanwhile may commit later.
       maxRequestLifetime: 15_000,
       leavesRecords: false,

@@ -24,7 +24,7 @@ export const keepsRunning: Scenario = {
       await suite.kubectl(['delete', 'pvc', `data-${name}`, ...here]);
       await suite.kubectl(['delete', 'pod', name, '--force', '--grace-period=0', ...here]);
       await suite.kubectl(['delete', 'pv', volume, '--wait=false']);
-      const heard = new RegExp(`still receives heartbeats from .*${name}.*, so its process is still running`);
+      const heard = new RegExp(`still hears from .*${name}`);
       await raft.verdictIs(name, 'Blocked', 'StillAlive', heard);
       await scene.pollsLater();
       scene.expectDeletes([]);

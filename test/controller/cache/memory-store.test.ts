@@ -53,12 +53,6 @@ test('a pod event immediately cancels the absence timer of its ordinal', () => {
   expect(timed()).toEqual(['3']);
 });
 
-test('adding a learner cancels the absence timer of its pod', () => {
-  const { memories, timed } = setUp();
-  memories.recordLearnerChange(cluster, 'arc-3', { startedAt: 'now', until: 1, isOver: false });
-  expect(timed()).toEqual(['4']);
-});
-
 test('a pod deletion cancels no absence timer', () => {
   const { memories, timed } = setUp();
   memories.onPod({ type: 'deleted', object: projectPod(pod('arc-4')) });

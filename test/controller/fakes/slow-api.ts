@@ -78,7 +78,7 @@ const apis = {
       '/v1/sys/leader': { raft_committed_index: index, raft_applied_index: index },
       '/v1/auth/token/renew-self': {},
       '/v1/sys/storage/raft/autopilot/state': {
-        data: { servers: { 'arc-4': { last_contact: '1m0s', last_term: 7 } } },
+        data: { servers: { 'arc-4': { last_contact: '2m0s', last_term: 7 } } },
       },
     };
     return httpResponse(200, bodies[path], { 'x-vault-raft-node-id': memberId });

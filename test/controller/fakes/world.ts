@@ -142,6 +142,7 @@ export class World {
   async settleAt(replicas: number): Promise<void> {
     await this.reconcile();
     this.scale(replicas);
+    this.reconciler.startAbsenceTimers(key);
     await this.reconcile();
     await this.clock.advance(61_000);
   }

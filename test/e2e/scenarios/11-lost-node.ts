@@ -18,12 +18,14 @@ const onOnlyNode = scenario('11b: 5→4 with a pod on a lost node, which is then
     const pod = { apiVersion: 'v1', kind: 'Pod', namespace: scene.namespace, name: 'arc-4' };
     await kube.delete(pod, { gracePeriodSeconds: 0 });
     await raft.verdictIs('arc-4', 'Blocked', 'StillAlive');
-    await scene.pollsLater(2);
-    await raft.verdictIs('arc-4', 'Blocked', 'StillAlive');
+    await raft.verdictIs('arc-4', 'Blocked', 'StillAlive', /kept running/);
     scene.expectDeletes([]);
   } finally {
     await agent.recoverNode();
   }
+  await scene.pollsLater(2);
+  scene.expectDeletes([]);
+  await raft.apply({ decommission: ['arc-4'] });
   await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);
   scene.expectDeletes([{ member: 'arc-4', status: 200 }]);
   raft.expectRemovals(['arc-4 Removed']);

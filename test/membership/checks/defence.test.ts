@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { hourlyLimit } from '../../../src/membership/checks/pace-checks.ts';
-import { noHeartbeat } from '../../../src/membership/checks/store-checks.ts';
+import { noHeartbeat } from '../../../src/membership/checks/delay-checks.ts';
 import type { Context } from '../../../src/membership/state/context.ts';
 import { planRemoval } from '../../../src/membership/plan/actions/remove-member.ts';
 import { cluster, scaledDown } from '../cluster.ts';

@@ -1,10 +1,8 @@
-import { cluster, scaledDown } from '../cluster.ts';
+import { cluster } from '../cluster.ts';
 import { removed, settled, withReader } from './row.ts';
 import type { Cases } from './row.ts';
 
-export const kubernetesRows: Cases<
-  'outOfRange' | 'unprotected' | 'specObserved' | 'podGone' | 'notHibernating' | 'delayElapsed'
-> = {
+export const kubernetesRows: Cases<'outOfRange' | 'unprotected' | 'specObserved' | 'podGone' | 'notHibernating'> = {
   outOfRange: [
     [
       'start was raised above the ordinal',
@@ -106,11 +104,5 @@ export const kubernetesRows: Cases<
           .pod('arc-1')
           .pod('arc-2'),
     ],
-  ],
-  delayElapsed: [
-    ['the delay has just elapsed', removed, () => settled()],
-    ['the delay has almost elapsed', 'Waiting Settling', () => settled().after(-301)],
-    ['its absence timer has just started', 'Waiting Settling', () => scaledDown()],
-    ['the pod returned in between', 'Waiting Settling', () => settled().pod('arc-4').pod('arc-4', 'absent')],
   ],
 };

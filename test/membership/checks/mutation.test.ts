@@ -13,10 +13,18 @@ afterEach(() => {
 });
 
 /**
- * Without one of these checks, something else still prevents the removal: another check, an absence timer that does not
- * start, or the planner, which needs a committed configuration.
+ * Without one of these checks, something else still prevents the removal: another check, a timer that does not
+ * start or that restarts, or the planner, which needs a committed configuration.
  */
-const doublyGuarded: ReadonlySet<string> = new Set(['outOfRange', 'diskGone', 'diskNew', 'podGone', 'viewsAgree']);
+const doublyGuarded: ReadonlySet<string> = new Set([
+  'outOfRange',
+  'diskGone',
+  'diskNew',
+  'podGone',
+  'notHibernating',
+  'notHeard',
+  'viewsAgree',
+]);
 
 const proofs = ['comparison', 'quorumRead'] as const;
 

@@ -2,6 +2,7 @@ import { removalChecks } from '../../../src/membership/checks/removal-checks.ts'
 import { verifiedBy } from '../proof.ts';
 import type { Proof } from '../proof.ts';
 import { dataRows } from './data-rows.ts';
+import { delayRows } from './delay-rows.ts';
 import { diskRows } from './disk-rows.ts';
 import { identityRows } from './identity-rows.ts';
 import { kubernetesRows } from './kubernetes-rows.ts';
@@ -14,6 +15,7 @@ const table: Cases<CheckName> = {
   ...identityRows,
   ...kubernetesRows,
   ...diskRows,
+  ...delayRows,
   ...storeRows,
   ...dataRows,
   ...paceRows,

@@ -3,15 +3,6 @@ import type { Cluster } from '../cluster.ts';
 import { removed, settled } from './row.ts';
 import type { Cases } from './row.ts';
 
-/** A store that reports no heartbeats. */
-function withoutHeartbeats(world: Cluster): Cluster {
-  world.environment = {
-    traits: { ...world.environment.traits, heartbeatInterval: null },
-    holder: 'operator-1',
-  };
-  return world.keepsNoRecords().settled();
-}
-
 /** Drops the leader's second response, which is the last of the poll. */
 function leaderReadOnce(world: Cluster): Cluster {
   world.poll = () =>
@@ -22,69 +13,7 @@ function leaderReadOnce(world: Cluster): Cluster {
   return world;
 }
 
-export const storeRows: Cases<
-  'noHeartbeat' | 'leaderAccepts' | 'viewsAgree' | 'quorumKept' | 'notLeader' | 'minVoters'
-> = {
-  noHeartbeat: [
-    [
-      'the store never received a heartbeat from it',
-      removed,
-      () => scaledDown().lastHeartbeat('arc-4', null).settled(),
-    ],
-    ['the store lost its record', removed, () => settled().lastHeartbeat('arc-4', undefined)],
-    [
-      'another node joined under its ID',
-      { comparison: 'Blocked StillAlive', quorumRead: removed },
-      () => settled().lastHeartbeat('arc-4', null),
-    ],
-    ['the store reports no heartbeats, and the pod is 404', removed, () => withoutHeartbeats(scaledDown())],
-    [
-      'the store reports no heartbeats, and only a response of its pod named it',
-      'Blocked IdentityAmbiguous',
-      () => {
-        const world = scaledDown();
-        world.configuration = world.configuration.map((member) => ({ ...member, isAnonymous: true }));
-        return withoutHeartbeats(world);
-      },
-    ],
-    [
-      'the read of its heartbeats failed',
-      'Blocked AdminUnreachable',
-      () => withoutHeartbeats(scaledDown()).responds('arc-0', { recordsError: 'GET /metrics failed: HTTP 503' }),
-    ],
-    [
-      'a node of another StatefulSet reports its ID',
-      'Blocked StillAlive',
-      () => settled().set('reader', { replicas: 1 }).responds('reader-0', { memberId: 'arc-4' }),
-    ],
-    [
-      'the store has received a heartbeat since',
-      'Blocked StillAlive',
-      () => settled().lastHeartbeat('arc-4', 'just now'),
-    ],
-    [
-      'the store got a record of it since',
-      'Blocked StillAlive',
-      () => {
-        const world = scaledDown().lastHeartbeat('arc-4', undefined).settled();
-        return world.lastHeartbeat('arc-4', 'just now');
-      },
-    ],
-    ['the leader changed', { comparison: 'Waiting Settling', quorumRead: removed }, () => settled().leader('arc-1')],
-    [
-      'the store reports no heartbeats, and no pod is known',
-      'Blocked StillAlive',
-      () =>
-        withoutHeartbeats(
-          cluster()
-            .set('arc')
-            .voters(3)
-            .member('Process/17')
-            .spec({ decommission: ['Process/17'] }),
-        ),
-      'Process/17',
-    ],
-  ],
+export const storeRows: Cases<'leaderAccepts' | 'viewsAgree' | 'quorumKept' | 'notLeader' | 'minVoters'> = {
   leaderAccepts: [
     [
       'a former leader has stepped down',
@@ -125,6 +54,7 @@ export const storeRows: Cases<
       'Blocked LeaderUnmanaged',
       () => settled().member('outsider').leader('outsider'),
     ],
+    ['a quorum needs voters outside the spec', 'Blocked Unmanaged', () => settled().member('vm-a').member('vm-b')],
     ['the leader is terminating', 'Blocked ViewsDisagree', () => settled(4).terminating('arc-0')],
     [
       'the leader reports another leader',

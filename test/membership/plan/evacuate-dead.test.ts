@@ -232,6 +232,7 @@ describe('the deadline', () => {
     expect(outcome(listing(world, [moving('A')]))).toMatch(/^none Waiting/);
     world.hangs('arc-0', 'arc-1', 'arc-2', 'arc-3').reconcile();
     for (const ordinal of [0, 1, 2, 3]) reports(world, ordinal, {});
+    world.reconcile();
     expect(outcome(world.after(101_000))).toMatch(/^none Blocked DataAtRisk/);
   });
 

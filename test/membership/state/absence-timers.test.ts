@@ -43,14 +43,14 @@ describe('an absence timer', () => {
     expect(since(world, 4)).toBe(began === undefined ? undefined : began + 20_000);
   });
 
-  test('ends only for an ordinal that is desired again [replicas flapping between 3 and 4, older dead members 7 and 8]', () => {
-    const world = cluster().set('arc', { replicas: 4 }).voters(4).member('arc-7').member('arc-8');
+  test('ends only for an ordinal that is desired again [replicas flapping between 4 and 5, older dead members 7 and 8]', () => {
+    const world = cluster().set('arc', { replicas: 5 }).voters(5).member('arc-7').member('arc-8');
     for (let flap = 0; flap < 4; flap++) {
-      world.scale('arc', 3).reconcile();
-      world.after(20_000).scale('arc', 4).reconcile();
+      world.scale('arc', 4).reconcile();
+      world.after(20_000).scale('arc', 5).reconcile();
       world.after(300);
     }
-    expect(since(world, 3)).toBeUndefined();
+    expect(since(world, 4)).toBeUndefined();
     expect(world.verdictOn('arc-8')).toBe('Removing RemovingVoter, to be removed');
   });
 

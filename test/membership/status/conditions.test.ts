@@ -36,7 +36,13 @@ describe('conditions', () => {
     [
       'settling',
       () => scaledDown(),
-      { ...healthy, Ready: 'True Settling', ScaleDownSafe: 'False NoMargin', Reconciling: 'True Settling' },
+      {
+        ...healthy,
+        Ready: 'True Settling',
+        MembersInSync: 'False Settling',
+        ScaleDownSafe: 'False NoMargin',
+        Reconciling: 'True Settling',
+      },
     ],
     [
       'about to remove',

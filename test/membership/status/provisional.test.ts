@@ -18,6 +18,12 @@ function raised(world: Cluster, ...unknown: readonly string[]) {
 const minSafeOf = (status: ReturnType<typeof raised>) =>
   status?.statefulSets?.map(({ name, replicas, minSafeReplicas }) => `${name} ${minSafeReplicas} of ${replicas}`);
 
+test('MembersInSync is False as soon as the pod of a member is scaled away', () => {
+  expect(raised(published().scale('arc', 4).pod('arc-4'))?.conditions).toContainEqual(
+    expect.objectContaining({ type: 'MembersInSync', status: 'False', message: expect.stringContaining('arc-4') }),
+  );
+});
+
 describe('published minSafeReplicas values', () => {
   test.each<[string, (world: Cluster) => unknown, readonly string[]]>([
     ['stay while nothing changes', () => {}, []],
@@ -80,7 +86,7 @@ describe('published minSafeReplicas values', () => {
       ...world.status,
       statefulSets: [{ name: 'gone', replicas: 2, voters: 2, liveVoters: 2, minSafeReplicas: 1 }],
     };
-    expect(raised(world.scale('arc', 4).pod('arc-4'))).toBeUndefined();
+    expect(raised(world.scale('arc', 4).pod('arc-4'))?.statefulSets).toEqual(world.status.statefulSets);
   });
 
   test('do not count a member that is listed only until its removal is verified', () => {

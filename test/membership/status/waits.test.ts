@@ -21,7 +21,7 @@ function atHourlyLimit(): Cluster {
 
 /** A dead voter and a new leader. The previous leader was frozen, and its heartbeat samples no longer count. */
 function withNewLeader(): Cluster {
-  return scaledDown().notMember('arc-3').settled().leader('arc-1');
+  return scaledDown().notMember('arc-3').polledFor(59_300).after(1000).leader('arc-1');
 }
 
 function failed(): Cluster {
@@ -35,6 +35,8 @@ function justStarted(): Cluster {
   world.memory = {
     ...newMemory('cluster-uid', 0, world.monotonic + 18_000),
     absenceTimers: world.memory.absenceTimers,
+    silenceTimers: world.memory.silenceTimers,
+    awake: world.memory.awake,
   };
   return world.lastHeartbeat('arc-4', undefined);
 }

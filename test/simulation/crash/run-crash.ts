@@ -52,13 +52,12 @@ export async function runCrash(task: CrashTask): Promise<CrashReport & Varied> {
  * - Row 19 has its own crashes.
  * - In 1c, either of two equivalent dead voters may be removed.
  * - 31b, 34b and 34c end in the middle of an operation.
- * - In 47x, a new operator keeps a learner for longer.
  * - In 41, users scale down every minute regardless of the status. A new operator restarts the removal delay, so they
  * lose quorum, as `ScaleDownSafe` warns.
  * - 47g and 47ze pause the operator to decide a race, which a crash decides differently.
  * - Row 54 breaks quorum on purpose.
  */
-const leftOut = /^(1c|19[a-l]|31b|34[bc]|41|47(g|x|ze)|54[a-z])$/;
+const leftOut = /^(1c|19[a-l]|31b|34[bc]|41|47(g|ze)|54[a-z])$/;
 
 export const crashScenarios: readonly Scenario[] = [...scenarios, ...etcdScenarios, ...disruptionScenarios].filter(
   ({ number }) => !leftOut.test(number),

@@ -38,7 +38,7 @@ describe('a sign of life', () => {
       },
     }));
 
-  test('includes the bytes received from connected members', async () => {
+  test('includes the bytes received from each member, also after it has disconnected', async () => {
     const from = (id: string) => `etcd_network_peer_received_bytes_total{From="${id}"} 1.384e+06`;
     const received = async (...senders: readonly string[]) => {
       const text = [...senders.map(from), ...metrics].join('\n');
@@ -47,12 +47,14 @@ describe('a sign of life', () => {
       const result = await read(handler, true);
       return result.kind === 'view' ? [...result.view.records.values()] : [];
     };
-    const gone = { isConnected: false };
     expect(await received('3b0f24a52be73d06', '8443d1bd8ff5cf19')).toEqual([
       { isConnected: true, received: '1.384e+06' },
-      gone,
+      { isConnected: false, received: '1.384e+06' },
     ]);
-    expect(await received('0')).toEqual([{ isConnected: true, received: '0' }, gone]);
+    expect(await received('0')).toEqual([
+      { isConnected: true, received: '0' },
+      { isConnected: false, received: '0' },
+    ]);
   });
 
   test('is read with a filter', async () => {

@@ -3,7 +3,8 @@ import type { Condition, ConditionState, ConditionType } from '../../../api/cond
 import { clipped } from '../../../api/limits.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Findings } from './findings.ts';
-import { membersSync, quorumHealth, readiness, scaleDownSafety } from './health.ts';
+import { quorumHealth, readiness, scaleDownSafety } from './health.ts';
+import { membersSync } from './members-sync.ts';
 import { disksUnseen, memberStuck, reconciliation, removalBlocked, stall } from './progress.ts';
 import type { Context } from '../../state/context.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
@@ -12,7 +13,6 @@ import type { Finding } from '../../model/records.ts';
 export function renderConditions(findings: Findings, guard: Finding | undefined): Condition[] {
   const { context } = findings;
   const health = quorumHealth(findings);
-  const sync = membersSync(findings);
   const failing = stall(context);
   const ongoing = failing
     ? undefined
@@ -24,9 +24,9 @@ export function renderConditions(findings: Findings, guard: Finding | undefined)
     ? [undefined, ongoing]
     : [ongoing, failing ?? (ongoing ? undefined : (memberStuck(findings) ?? disksUnseen(context)))];
   const found: Record<ConditionType, Finding | undefined> = {
-    Ready: readiness(findings, { health, sync, stalled: failing, reconciling: ongoing }),
+    Ready: readiness(findings, { health, stalled: failing, reconciling: ongoing }),
     QuorumHealthy: health,
-    MembersInSync: sync,
+    MembersInSync: membersSync(findings),
     ScaleDownSafe: scaleDownSafety(findings),
     RemovalBlocked: removalBlocked(findings),
     Scaled: findings.scaling?.finding,

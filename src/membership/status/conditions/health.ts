@@ -1,25 +1,24 @@
 import { describeCertificate, dueCertificates } from '../../../api/certificates.ts';
-import { labelOf, tokenExpiryNote } from '../../../api/text.ts';
+import { tokenExpiryNote } from '../../../api/text.ts';
 import type { Reason } from '../../../api/reasons.ts';
 import { describeReplicaProblems } from '../../../api/replica-problems.ts';
 import { isTested } from '../../../api/stores.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
-import { describeVerdict } from '../../assess/member-assessment.ts';
 import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
+import { outsideAdvice } from '../../assess/outside-advice.ts';
 import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../../assess/quorum-advice.ts';
 import { viewLabel } from '../../model/identity.ts';
 import type { Finding } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
-import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
 import type { Findings } from './findings.ts';
-import { rejoining, whyRemovalsAreUnsupported } from './progress.ts';
+import { blockedDeparture, membershipFault } from './members-sync.ts';
+import { whyRemovalsAreUnsupported } from './progress.ts';
 
 interface Parts {
   readonly health: Finding;
-  readonly sync: Finding;
   readonly stalled: Finding | undefined;
   readonly reconciling: Finding | undefined;
 }
@@ -85,18 +84,27 @@ function untestedVersions({ context: { raft, settings } }: Findings): string | u
   return `${store.name} ${untested.join(', ')} is outside the tested range (${range}): see docs/stores/README.md.`;
 }
 
-function summary(findings: Findings, { health, sync, stalled, reconciling }: Parts): Finding {
+function summary(findings: Findings, { health, stalled, reconciling }: Parts): Finding {
   const missing = missingVoters(findings);
   const failing = stalled && ({ ...stalled, status: 'False' } as const);
   // Only a verified loss of quorum matters more to clients than an alarm.
   const alarm = failing?.reason === 'StoreAlarm' && health.status !== 'False' ? failing : undefined;
-  const finding = alarm ?? [health, sync].find(({ status }) => status !== 'True') ?? failing ?? reconciling;
+  const fault = health.status === 'True' ? membershipFault(findings) : health;
+  const finding = alarm ?? fault ?? failing ?? blockedDeparture(findings) ?? reconciling;
   if (finding) return { ...finding, message: finding.message + notLive(missing, findings.context) };
   const { liveVoters, quorum } = findings.context.raft;
   const isBehind = findings.assessments.some(({ target }) => lastingProblemOf(target.id, findings.context));
-  if (missing.length === 0 && !isBehind) return health;
+  if (missing.length === 0 && !isBehind)
+    return hasUnmanagedVoter(findings) ? { ...health, reason: 'Unmanaged' } : health;
   const risk = missing.length === 0 || liveVoters.length > quorum ? '' : ' Losing one more voter will break quorum.';
   return { ...health, reason: 'VoterNotLive', message: health.message + risk };
+}
+
+/** Such a voter may be healthy or long dead, and only a user can tell. */
+function hasUnmanagedVoter({ assessments }: Findings): boolean {
+  return assessments.some(
+    ({ suffrage, live, refusal }) => suffrage === 'Voter' && !live && refusal.verdict === 'Unmanaged',
+  );
 }
 
 /** Voters with desired pods that are not live, although there is a leader. */
@@ -127,44 +135,11 @@ export function quorumHealth({ context, assessments }: Findings): Finding {
 function adviceOn(reason: Reason, context: Context): string {
   const { facts, settings, raft } = context;
   if (reason === 'QuorumLost') return ` ${quorumLostAdvice(context)}`;
+  if (reason === 'Unmanaged') return ` ${outsideAdvice(context)}`;
   if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
   const loss = raft.claims.highest ? undefined : dataLossAdvice(facts, settings, raft);
   const advice = loss ?? (reason === 'AdminUnreachable' ? podAdvice(context) : undefined);
   return advice === undefined ? '' : ` ${advice}`;
-}
-
-/** True if no member is dead, and no desired pod that should be a member is outside the configuration. */
-export function membersSync({ context, assessments, absentees }: Findings): Finding {
-  const { state, removalProgress } = context;
-  if (!state.leader) return { status: 'Unknown', ...state.problem };
-  const isPlanned = removalProgress.kind === 'inFlight' && removalProgress.record.planned === true;
-  const removing = assessments.filter(({ target }) => isBeingRemoved(target.id, removalProgress) && !isPlanned);
-  const dead = assessments.filter((assessment) => assessment.isDead || removing.includes(assessment));
-  if (dead.length > 0) {
-    const reason = removing.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
-    const names = dead.map(({ target }) => labelOf(target)).join(', ');
-    return { status: 'False', reason, message: `Dead members not yet removed: ${names}. ${nextStep(dead)}` };
-  }
-  const strays = absentees.filter(({ isMissing }) => isMissing);
-  const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
-    ([message, alike]) => `${alike.map(({ pod }) => pod).join(', ')}: ${message}`,
-  );
-  if (causes.length > 0) return { status: 'False', reason: 'MemberMissing', message: causes.join(' ') };
-  const wait = rejoining(absentees);
-  return wait
-    ? { ...wait, status: 'False' }
-    : { status: 'True', reason: 'InSync', message: 'There are no dead members, and every clustered pod is a member.' };
-}
-
-/** Verdicts, from least to most advanced. */
-const progress: readonly string[] = ['Waiting', 'Removing'];
-
-/** The next step for the dead member whose removal is most advanced. */
-function nextStep(dead: readonly Assessment[]): string {
-  const steps = dead
-    .toSorted((a, b) => progress.indexOf(b.refusal.verdict) - progress.indexOf(a.refusal.verdict))
-    .map((each) => (dead.length > 1 ? `${labelOf(each.target)}: ${describeVerdict(each)}` : describeVerdict(each)));
-  return steps.slice(0, 1).join('');
 }
 
 /** True if every StatefulSet whose highest ordinal is not protected can lose one pod. */

@@ -4,13 +4,11 @@ import type { RemovalAttempt as KnownFlight } from '../../../../src/membership/s
 import { podName } from '../../../../src/membership/model/observation.ts';
 import { ordinalKey } from '../../../../src/membership/state/absence-timers.ts';
 import type { AbsenceTimer } from '../../../../src/membership/state/absence-timers.ts';
+import type { SilenceTimer } from '../../../../src/membership/state/silence-timers.ts';
 import type { Flight, State } from './state.ts';
 
 /** The operator's memory, in the form that a state keeps. */
-export interface CompactMemory extends Pick<
-  State,
-  'absenceTimers' | 'sampledNow' | 'flight' | 'isVerified' | 'failures'
-> {
+export interface CompactMemory extends Pick<State, 'absenceTimers' | 'flight' | 'isVerified' | 'failures'> {
   /** The DELETE that this process sent is no longer in flight. */
   readonly hasResponse: boolean;
 }
@@ -27,16 +25,28 @@ export const decisionTime = pollStart + 10;
 /** `startedAt` of `status.removal`. */
 export const startedAt = '2027-01-01T00:00:00.000Z';
 
-/**
- * Decodes the absence timers. `-`: none. `y`: started in this tick. A digit: started earlier. The digit says which of
- * the leader's responses since then have the member's current heartbeat timestamp: 1 for the newest, 2 for the one
- * before, 3 for both.
- */
+/** The state of an ordinal's absence timer and of its member's silence timer. A digit means absent since an earlier tick. */
+export const timerCodes = {
+  present: '-',
+  justAbsent: 'y',
+  unreported: '0',
+  /** The delay began in this tick. */
+  justSilent: '1',
+  /** The delay has elapsed. So it has in the codes below. */
+  silent: '2',
+  reportedByFormerLeader: '3',
+  justReportedByNewLeader: '4',
+  /** The leader has a newer heartbeat timestamp than it last reported. */
+  outdated: '5',
+} as const;
+
+const absentSince = decisionTime - 2 * tick;
+
 export function expandTimers(absenceTimers: string): ReadonlyMap<string, AbsenceTimer> {
   const compact = new Map<string, AbsenceTimer>();
   for (const [ordinal, seen] of Array.from(absenceTimers).entries()) {
     if (seen === '-') continue;
-    const since = seen === 'y' ? decisionTime : decisionTime - 2 * tick;
+    const since = seen === timerCodes.justAbsent ? decisionTime : absentSince;
     compact.set(ordinalKey('arc', ordinal), { pod: podName('arc', ordinal), set: 'arc', setUid, ordinal, since });
   }
   return compact;
@@ -49,21 +59,19 @@ export function keepTimers(codes: string, remaining: ReadonlyMap<string, unknown
     .join('');
 }
 
-/** Expands to the operator's `Memory`. `sampledLeader` is the leader that the heartbeat samples came from. */
-export function expandMemory(compact: CompactMemory, removal: number | undefined, sampledLeader: number): Memory {
-  const { absenceTimers, sampledNow, failures } = compact;
-  const stamps = (good: number) =>
-    new Map(
-      Array.from(absenceTimers).map((seen, ordinal) => [
-        podName('arc', ordinal),
-        Number(seen) & good ? current : outdated,
-      ]),
-    );
-  const sample = (ticks: number, good: number) => {
-    const queriedAt = pollStart - ticks * tick + 4;
-    return { queriedAt, respondedAt: queriedAt + 1, lastHeard: stamps(good) };
-  };
-  const samples = sampledNow ? [sample(1, 2), sample(0, 1)] : [sample(1, 1)];
+/**
+ * Expands to the operator's `Memory`. `leader` is the leader that made the reports. The store has always been awake, and
+ * reports are never more than a tick apart, which allows every removal that the operator could make.
+ */
+export function expandMemory(
+  compact: CompactMemory,
+  removal: number | undefined,
+  { leader, hasHeartbeats }: { readonly leader: number; readonly hasHeartbeats: boolean },
+): Memory {
+  const { absenceTimers, failures } = compact;
+  const silenceTimers = Array.from(absenceTimers).flatMap((code, ordinal) =>
+    /[1-5]/.test(code) ? [[podName('arc', ordinal), expandSilence(code, leader, hasHeartbeats)] as const] : [],
+  );
   const failed = Array.from(failures).flatMap((code, ordinal) => {
     const backoffUntil = decisionTime + Math.max(Number(code) - 1, 0) * tick;
     return code === '0'
@@ -73,9 +81,31 @@ export function expandMemory(compact: CompactMemory, removal: number | undefined
   return {
     ...newMemory(clusterUid, 0, 0),
     absenceTimers: expandTimers(absenceTimers),
-    heartbeats: { leader: podName('arc', sampledLeader), term, samples },
+    silenceTimers: new Map(silenceTimers),
+    awake: { since: 0 },
     failures: new Map(failed),
     attempt: removal === undefined ? undefined : expandFlight(podName('arc', removal), compact),
+  };
+}
+
+function expandSilence(code: string, leader: number, hasHeartbeats: boolean): SilenceTimer {
+  const [thisTick, lastTick] = [pollStart + 5, pollStart + 5 - tick];
+  const isNew = code === timerCodes.justSilent || code === timerCodes.justReportedByNewLeader;
+  const respondedAt = isNew ? thisTick : lastTick;
+  const isFormer = code === timerCodes.reportedByFormerLeader;
+  return {
+    since: code === timerCodes.justSilent ? thisTick : lastTick,
+    absentSince,
+    heardAt: undefined,
+    aliveAfter: undefined,
+    report: {
+      leadership: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}/${term}`,
+      record: { lastHeard: code === timerCodes.outdated && hasHeartbeats ? outdated : current },
+      queriedAt: respondedAt - 1,
+      respondedAt,
+      firstAt: respondedAt,
+      unchangedSince: respondedAt,
+    },
   };
 }
 
@@ -111,23 +141,11 @@ function expandFlight(member: string, { flight, isVerified, hasResponse }: Compa
 }
 
 export function compactMemory(memory: Memory, before: CompactMemory): Omit<CompactMemory, 'hasResponse'> {
-  const { absenceTimers, heartbeats, failures, attempt } = memory;
-  const [newest, older] = heartbeats?.samples.toReversed() ?? [];
-  const sampledNow = newest !== undefined && newest.queriedAt >= pollStart;
+  const { failures, attempt } = memory;
   return {
     absenceTimers: Array.from(before.absenceTimers)
-      .map((_, ordinal) => {
-        const absenceTimer = absenceTimers.get(ordinalKey('arc', ordinal));
-        if (!absenceTimer) return '-';
-        if (decisionTime - absenceTimer.since < tick) return 'y';
-        const isGood = (sample: typeof newest) =>
-          sample !== undefined &&
-          sample.queriedAt >= absenceTimer.since &&
-          sample.lastHeard.get(podName('arc', ordinal)) === current;
-        return String((isGood(newest) ? 1 : 0) + (sampledNow && isGood(older) ? 2 : 0));
-      })
+      .map((code, ordinal) => compactTimers(memory, ordinal, code))
       .join(''),
-    sampledNow,
     flight: compactFlight(attempt),
     isVerified: attempt?.proof !== undefined,
     failures: Array.from(before.failures)
@@ -139,6 +157,18 @@ export function compactMemory(memory: Memory, before: CompactMemory): Omit<Compa
       })
       .join(''),
   };
+}
+
+function compactTimers({ absenceTimers, silenceTimers }: Memory, ordinal: number, before: string): string {
+  const absenceTimer = absenceTimers.get(ordinalKey('arc', ordinal));
+  if (!absenceTimer) return timerCodes.present;
+  if (absenceTimer.since > absentSince) return timerCodes.justAbsent;
+  const timer = silenceTimers.get(podName('arc', ordinal));
+  if (!timer) return timerCodes.unreported;
+  // There was no report, or only a late one, whose timestamps the model does not keep.
+  if (timer.report.queriedAt < pollStart) return before;
+  if (timer.since > pollStart) return timerCodes.justSilent;
+  return timer.report.unchangedSince > pollStart ? timerCodes.justReportedByNewLeader : timerCodes.silent;
 }
 
 function compactFlight(flight: KnownFlight | undefined): Flight {

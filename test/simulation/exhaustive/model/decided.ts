@@ -53,7 +53,7 @@ export class Decisions {
 
   decide(inputs: Inputs, memory: CompactMemory, isFresh: boolean): Decided {
     const { replicas, observed, pods, responses, removal } = inputs;
-    const key = `${Number(isFresh)}${Number(observed)}${replicas} ${pods} ${keyOf(responses)} ${removal} ${memory.absenceTimers}${Number(memory.sampledNow)}${memory.flight}${Number(memory.isVerified)}${Number(memory.hasResponse)} ${memory.failures}`;
+    const key = `${Number(isFresh)}${Number(observed)}${replicas} ${pods} ${keyOf(responses)} ${removal} ${memory.absenceTimers}${memory.flight}${Number(memory.isVerified)}${Number(memory.hasResponse)} ${memory.failures}`;
     const cached = this.#cache.get(key);
     if (cached) return cached;
     const decided = this.#decide(inputs, memory, isFresh);
@@ -64,7 +64,8 @@ export class Decisions {
   }
 
   #decide(inputs: Inputs, before: CompactMemory, isFresh: boolean): Decided {
-    const memory = expandMemory(before, inputs.removal, inputs.responses.leader ?? 0);
+    const hasHeartbeats = this.#environment.traits.heartbeatInterval !== null;
+    const memory = expandMemory(before, inputs.removal, { leader: inputs.responses.leader ?? 0, hasHeartbeats });
     const decision = isFresh
       ? decide(freshObservation(inputs, this.#linearizable), memory, moment, this.#environment)
       : decide(cachedObservation(inputs, this.#linearizable), memory, moment, this.#environment);

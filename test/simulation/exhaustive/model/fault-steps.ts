@@ -68,7 +68,6 @@ export function restartSteps(state: State): readonly Step[] {
       podEvents: '',
       knownPods: pods,
       absenceTimers: '-'.repeat(pods.length),
-      sampledNow: false,
       flight: removal === undefined ? 'none' : 'unseen',
       isVerified: false,
       failures: '0'.repeat(pods.length),

@@ -2,8 +2,9 @@ import type { Decided, Decisions } from './decided.ts';
 import type { Responses, Inputs } from './observed.ts';
 import { has, ordinalsIn, plus, put } from './ordinals.ts';
 import { packProgress } from './packed.ts';
+import { timerCodes } from './compact-memory.ts';
 import type { CompactMemory } from './compact-memory.ts';
-import { idle, isSampledNow } from './state.ts';
+import { idle } from './state.ts';
 import type { State, TruthOfTarget } from './state.ts';
 import type { Step } from './step.ts';
 import { deliveries, deliverPod, deliverSet, setDeliveries } from './watches.ts';
@@ -59,7 +60,6 @@ function isSame(a: State, b: State): boolean {
   return (
     a.removal === b.removal &&
     a.absenceTimers === b.absenceTimers &&
-    isSampledNow(a) === isSampledNow(b) &&
     a.flight === b.flight &&
     a.isVerified === b.isVerified &&
     a.failures === b.failures &&
@@ -194,7 +194,7 @@ function freshReconcile(name: string, state: State, decisions: Decisions): Step 
   };
 }
 
-/** Returns to idle, discarding heartbeat samples from a former leader. */
+/** Returns to idle, noting if the reports came from a former leader. */
 function toIdle(state: State): State {
   const { progress } = state;
   const isSameLeader = (progress.kind === 'polled' || progress.kind === 'read') && progress.poll.isSameLeader;
@@ -202,7 +202,10 @@ function toIdle(state: State): State {
 }
 
 export function forgetHeartbeats(state: State): State {
-  return { ...state, sampledNow: false, absenceTimers: state.absenceTimers.replaceAll(/\d/g, '0') };
+  const absenceTimers = state.absenceTimers
+    .replaceAll(timerCodes.justSilent, timerCodes.unreported)
+    .replaceAll(/[245]/g, timerCodes.reportedByFormerLeader);
+  return { ...state, absenceTimers };
 }
 
 /** The fence is checked in the same event loop turn in which the request is sent. */

@@ -18,10 +18,9 @@ export function pack(state: State): string {
   const poll = progress.kind === 'polled' || progress.kind === 'read' ? progress.poll : undefined;
   const bits =
     bit(state.observed) |
-    (bit(state.sampledNow) << 1) |
-    (bit(progress.kind === 'begun' && progress.late) << 2) |
-    (bit(poll?.late ?? false) << 3) |
-    (bit(poll?.isSameLeader ?? false) << 4);
+    (bit(progress.kind === 'begun' && progress.late) << 1) |
+    (bit(poll?.late ?? false) << 2) |
+    (bit(poll?.isSameLeader ?? false) << 3);
   return (
     code(state.scales) +
     code(state.faults) +
@@ -94,7 +93,6 @@ export function unpack(text: string, voters: number): State {
     scales: at(0),
     faults: at(1),
     observed: is(0),
-    sampledNow: is(1),
     replicas: at(3),
     knownReplicas: at(4),
     alive: at(5),
@@ -120,9 +118,9 @@ function unpackProgress(at: (index: number) => number, is: (position: number) =>
   const kind = at(13) + 1;
   const target = at(14);
   if (kind === 0) return idle;
-  if (kind === 3) return { kind: 'begun', target, leader: at(15), late: is(2) };
+  if (kind === 3) return { kind: 'begun', target, leader: at(15), late: is(1) };
   const pending = at(18) === -1 ? undefined : at(18);
-  const poll = { late: is(3), leader: at(15), members: at(16), responding: at(17), pending, isSameLeader: is(4) };
+  const poll = { late: is(2), leader: at(15), members: at(16), responding: at(17), pending, isSameLeader: is(3) };
   const truth = truths[at(20) & 3] ?? 'gone';
   if (kind === 1) return { kind: 'polled', target, truth, poll };
   const [observed, undesired] = [(at(20) & 4) !== 0, (at(20) & 8) !== 0];

@@ -29,10 +29,8 @@ export interface State {
   readonly leader: number | undefined;
   /** Ordinals from this one up have been undesired for at least a tick. Ground truth, for the oracle only. */
   readonly undesiredFrom: number;
-  /** The operator's absence timers, by ordinal (`compact-memory.ts`). */
+  /** The operator's absence and silence timers, by ordinal (`compact-memory.ts`). */
   readonly absenceTimers: string;
-  /** The operator's newest response from the leader is from this tick. */
-  readonly sampledNow: boolean;
   /** The member of `status.removal`. */
   readonly removal: number | undefined;
   readonly flight: Flight;
@@ -132,7 +130,6 @@ export function initial({ voters, scales, faults }: Scope): State {
     leader: 0,
     undesiredFrom: voters,
     absenceTimers: '-'.repeat(voters),
-    sampledNow: false,
     removal: undefined,
     flight: 'none',
     isVerified: false,
@@ -146,15 +143,9 @@ export function initial({ voters, scales, faults }: Scope): State {
 
 /** Clears the fields that can no longer affect anything. */
 export function canonical(state: State): State {
-  const sampledNow = isSampledNow(state);
   const isInFlight = state.removal !== undefined;
   const flight = isInFlight ? state.flight : 'none';
   const isVerified = isInFlight && state.isVerified;
-  const isCanonical = sampledNow === state.sampledNow && flight === state.flight && isVerified === state.isVerified;
-  return isCanonical ? state : { ...state, sampledNow, flight, isVerified };
-}
-
-/** A response from this tick is compared only for members whose absence timer started in an earlier tick. */
-export function isSampledNow({ sampledNow, absenceTimers }: State): boolean {
-  return sampledNow && /\d/.test(absenceTimers);
+  const isCanonical = flight === state.flight && isVerified === state.isVerified;
+  return isCanonical ? state : { ...state, flight, isVerified };
 }

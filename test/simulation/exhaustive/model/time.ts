@@ -1,3 +1,4 @@
+import { timerCodes } from './compact-memory.ts';
 import { has } from './ordinals.ts';
 import type { Flight, Progress, State } from './state.ts';
 import type { Step } from './step.ts';
@@ -16,7 +17,6 @@ function later(state: State): State {
   const { alive, wire, replicas, flight } = state;
   return {
     ...state,
-    sampledNow: false,
     absenceTimers: Array.from(state.absenceTimers)
       .map((seen, ordinal) => olderTimer(seen, has(alive, ordinal)))
       .join(''),
@@ -33,8 +33,12 @@ function later(state: State): State {
  * differs.
  */
 function olderTimer(seen: string, isAlive: boolean): string {
-  if (seen === '-') return seen;
-  return seen === 'y' || isAlive ? '0' : String(Number(seen) & 1);
+  if (seen === timerCodes.justAbsent) return timerCodes.unreported;
+  const isCurrent = [timerCodes.justSilent, timerCodes.silent, timerCodes.justReportedByNewLeader].some(
+    (code) => code === seen,
+  );
+  if (!isCurrent) return seen;
+  return isAlive ? timerCodes.outdated : timerCodes.silent;
 }
 
 const olderFlights: Readonly<Record<Flight, Flight>> = {

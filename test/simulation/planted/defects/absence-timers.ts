@@ -1,6 +1,7 @@
 import type { Defect } from '../defect.ts';
 
 const absenceTimers = 'src/membership/state/absence-timers.ts';
+const delayChecks = 'src/membership/checks/delay-checks.ts';
 const kubernetesChecks = 'src/membership/checks/kubernetes-checks.ts';
 
 /** Defects in tracking how long a pod has been gone. */
@@ -63,18 +64,17 @@ export const absenceTimerDefects: readonly Defect[] = [
     why: 'a clock that jumps ends the delay at once, or never',
     edits: [
       {
-        file: kubernetesChecks,
-        find: '  const until = absenceTimer.since + delay;',
-        replace: `  const seen = \`\${target.absenceKey} \${absenceTimer.since}\`;
+        file: delayChecks,
+        find: '  const until = since + delay;',
+        replace: `  const seen = \`\${target.absenceKey} \${since}\`;
   const seenAt = wallTimes.get(seen) ?? now.wall;
   wallTimes.set(seen, seenAt);
   const until = now.monotonic + seenAt + delay - now.wall;`,
       },
       {
-        file: kubernetesChecks,
-        find: '/** Passes once the pod has been out of range and absent for the removal delay, across at least two observations. */',
-        replace:
-          'const wallTimes = new Map<string, number>();\n\n/** Passes once the pod has been out of range and absent for the removal delay, across at least two observations. */',
+        file: delayChecks,
+        find: 'const plannedDelay = 5000;',
+        replace: 'const plannedDelay = 5000;\nconst wallTimes = new Map<string, number>();',
       },
     ],
     likely: '44b',
@@ -82,9 +82,7 @@ export const absenceTimerDefects: readonly Defect[] = [
   {
     name: 'delay halved',
     why: 'a member is dead after the configured delay, and no sooner',
-    edits: [
-      { file: kubernetesChecks, find: 'absenceTimer.since + delay;', replace: 'absenceTimer.since + delay / 2;' },
-    ],
+    edits: [{ file: delayChecks, find: 'until = since + delay;', replace: 'until = since + delay / 2;' }],
     likely: '41',
   },
   {

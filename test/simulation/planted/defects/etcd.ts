@@ -8,8 +8,8 @@ export const etcdDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/stores/etcd/read.ts',
-        find: 'if (!connected.has(id))',
-        replace: 'if (!connected.has(`${id}?`))',
+        find: 'connected.has(id), ...(bytes.size > 0',
+        replace: 'connected.has(`${id}?`), ...(bytes.size < 0',
       },
     ],
     likely: '11b',
@@ -19,9 +19,9 @@ export const etcdDefects: readonly Defect[] = [
     why: 'a member that etcd keeps counting as connected is never removed',
     edits: [
       {
-        file: 'src/membership/state/heartbeats.ts',
-        find: 'isConnected && !isIdle',
-        replace: 'isConnected',
+        file: 'src/membership/state/signs-of-life.ts',
+        find: ': unchangedFor(longestSilence);',
+        replace: ": { kind: 'notYetKnown', at: respondedAt + longestSilence };",
       },
     ],
     likely: 'e9',
@@ -31,9 +31,14 @@ export const etcdDefects: readonly Defect[] = [
     why: 'a member that still runs is removed while the metrics of the leader fail',
     edits: [
       {
-        file: 'src/membership/checks/store-checks.ts',
+        file: 'src/membership/checks/delay-checks.ts',
         find: 'if (recordsError !== undefined) {',
         replace: "if (recordsError === '') {",
+      },
+      {
+        file: 'src/membership/state/silence-timers.ts',
+        find: ' || leader.view.recordsError !== undefined',
+        replace: '',
       },
     ],
     likely: '11c',

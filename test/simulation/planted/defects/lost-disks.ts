@@ -9,9 +9,10 @@ export const lostDisks: readonly Defect[] = [
     why: 'the process of a force-deleted pod may keep running with its data',
     edits: [
       {
-        file: 'src/membership/checks/store-checks.ts',
-        find: "    case 'seen': {",
-        replace: "    case 'seen': {\n      if (formerDisk) return undefined;",
+        file: 'src/membership/state/silence-timers.ts',
+        find: '{ leader, absentSince, awake }, inputs));',
+        replace:
+          "{ leader: subject.absenceKey.startsWith('disk:') ? { ...leader, view: { ...leader.view, records: new Map([[subject.id, { isConnected: false }]]) } } : leader, absentSince, awake }, inputs));",
       },
     ],
     likely: '48f',
@@ -41,7 +42,7 @@ export const lostDisks: readonly Defect[] = [
     edits: [
       {
         file: 'src/controller/observe/disk-reader.ts',
-        find: "if (!isBoundToClaim || (timeIn(volume.metadata, 'creationTimestamp') ?? 0) < createdAt)",
+        find: 'if (!isBoundToClaim || (timeOf(volume.metadata.creationTimestamp) ?? 0) < createdAt)',
         replace: 'if (!isBoundToClaim)',
       },
     ],

@@ -47,9 +47,11 @@ export const removalChecks: readonly Defect[] = [
   dropped('unprotected', 'the pod that bootstraps the store is removed', '13'),
   dropped('specObserved', 'the controller may still create a pod from an older spec', '1b'),
   dropped('podGone', 'a Terminating pod is not reported', '11a'),
-  dropped('notHibernating', 'a hibernating cluster loses its members', '10c'),
+  dropped('notHibernating', 'a hibernating cluster is not reported as such', '10a'),
+  dropped('notOutlived', 'a member that runs in another cluster is removed when it stops', '11b'),
+  dropped('notHeard', 'a process that keeps running without its pod is not reported', '48f'),
   dropped('delayElapsed', 'a member that is scaled up again a moment later is removed', '41'),
-  dropped('noHeartbeat', 'a process that keeps running without its pod is removed', '11b'),
+  dropped('noHeartbeat', 'a member is removed although the leader has not reported it as silent', '11e'),
   dropped('leaderAccepts', 'a lost quorum is not reported', '9'),
   {
     name: 'check viewsAgree dropped, and its backstop',

@@ -93,9 +93,9 @@ export const vaultDefects: readonly Defect[] = [
     why: 'autopilot shows a stopped member for 10 s, so the operator tells users to stop a process that has exited',
     edits: [
       {
-        file: 'src/membership/state/heartbeats.ts',
-        find: '  return mayBeOld\n',
-        replace: '  return mayBeOld && silentFor < 0\n',
+        file: 'src/membership/state/signs-of-life.ts',
+        find: 'latest < absentSince + reportAge',
+        replace: 'latest < absentSince - longestSilence',
       },
     ],
     likely: 'v8',

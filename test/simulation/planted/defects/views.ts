@@ -152,15 +152,10 @@ export const viewDefects: readonly Defect[] = [
     why: 'the store’s clock may be minutes off, so its timestamps are compared only with each other',
     edits: [
       {
-        file: 'src/membership/checks/store-checks.ts',
-        find: '{ facts, state, raft, memory, traits } = context;',
-        replace: '{ facts, state, raft, memory, traits, now } = context;',
-      },
-      {
-        file: 'src/membership/checks/store-checks.ts',
-        find: '  const sign = signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval);',
+        file: 'src/membership/checks/delay-checks.ts',
+        find: '  const until = (silenceTimerOf(target, memory)?.heardAt ?? -Infinity) + longestSilence;',
         replace:
-          "  const record = leader.view.records.get(id);\n  const age = now.wall - Date.parse((record && 'lastHeard' in record && record.lastHeard) || '');\n  const sign: ReturnType<typeof signOfLife> =\n    traits.heartbeatInterval === null || absentSince === Infinity || age !== age\n      ? signOfLife(id, leader, memory.heartbeats, absentSince, traits.heartbeatInterval)\n      : age > 2 * traits.heartbeatInterval\n        ? { kind: 'notSeen' }\n        : { kind: 'seen', recheckAt: now.monotonic + 1000 };",
+          "  const record = silenceTimerOf(target, memory)?.report.record;\n  const age = now.wall - Date.parse((record && 'lastHeard' in record && record.lastHeard) || '');\n  const until = age <= longestSilence ? now.monotonic + 1000 : -Infinity;",
       },
     ],
     likely: '44',
@@ -170,9 +165,9 @@ export const viewDefects: readonly Defect[] = [
     why: 'an advancing timestamp means that the process is running, even if its pod is gone',
     edits: [
       {
-        file: 'src/membership/state/heartbeats.ts',
-        find: 'record === undefined || record.lastHeard === older.lastHeard.get(id)',
-        replace: 'record?.lastHeard !== undefined',
+        file: 'src/membership/state/signs-of-life.ts',
+        find: "'lastHeard' in record ? record.lastHeard : record.received",
+        replace: "'lastHeard' in record ? '' : record.received",
       },
     ],
     likely: '11b',
@@ -182,9 +177,9 @@ export const viewDefects: readonly Defect[] = [
     why: 'within two heartbeat intervals, a stopped process looks like a running one',
     edits: [
       {
-        file: 'src/membership/state/heartbeats.ts',
-        find: 'const older = before(2 * heartbeatInterval);',
-        replace: 'const older = before(0);',
+        file: 'src/membership/state/signs-of-life.ts',
+        find: 'unchangedFor(2 * heartbeatInterval)',
+        replace: 'unchangedFor(-Infinity)',
       },
     ],
     likely: '11b',

@@ -110,7 +110,7 @@ export const keepsRunning = scenario(
     await stage.healthy();
     stage.world.kubernetes.volumes.discard('arc', 'arc-1');
     stage.pods.deleteByForce('arc-1', Infinity);
-    await stage.verdict('arc-1', 'Blocked', 'StillAlive', /still receives heartbeats from arc-1/);
+    await stage.verdict('arc-1', 'Blocked', 'StillAlive', /still hears from arc-1/);
     await stage.polls(3);
     stage.expectDeletes([]);
     stage.world.kubernetes.kubelets.killLingering();

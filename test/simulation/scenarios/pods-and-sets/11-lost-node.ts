@@ -1,3 +1,4 @@
+import { cluster } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import { ids, type Stage } from '../stage.ts';
 
@@ -27,12 +28,16 @@ export const lostNode = scenario(
     stage.pods.deleteByForce('arc-4', Infinity);
     await stage.verdict('arc-4', 'Blocked', 'StillAlive');
     await stage.polls(12);
-    await stage.verdict('arc-4', 'Blocked', 'StillAlive');
+    await stage.verdict('arc-4', 'Blocked', 'StillAlive', /kept running/);
     stage.expectDeletes([]);
 
     stage.world.kubernetes.kubelets.powerOff(node);
     // The node's other pods are still desired, and return with it.
     stage.world.kubernetes.kubelets.nodes.recover(node);
+    await stage.polls(12);
+    stage.expectDeletes([]);
+
+    stage.users.decommission(cluster, ['arc-4']);
     await stage.settled({ voters: ids(4) });
     stage.expectDeletes(['arc-4']);
     stage.expectRemovals('arc-4 Removed');
@@ -56,6 +61,7 @@ export const forceDeletedWithoutMetrics = scenario(
     await stage.verdict('arc-4', 'Blocked', 'StillAlive');
     stage.world.kubernetes.kubelets.powerOff(node);
     stage.world.kubernetes.kubelets.nodes.recover(node);
+    stage.users.decommission(cluster, ['arc-4']);
     await stage.settled({ voters: ids(4) });
     stage.expectDeletes(['arc-4']);
   },

@@ -13,7 +13,7 @@ const wrong = {
     identityOf: (pod: Parameters<typeof identityOf>[0]) => {
       const identity = { ...identityOf(pod), bootstraps: pod.name === 'arc-0' };
       if (pod.statefulSet === 'arc') return identity;
-      return { ...identity, id: `more-${pod.ordinal + 1}`, host: `host-${pod.ordinal}.example.com` };
+      return { ...identity, id: `more-${pod.ordinal + 1}`, host: `host-${pod.ordinal}.nodes` };
     },
   },
 };

@@ -132,8 +132,8 @@ export const plannedLearnerAgain = scenario(
     await stage.polls(6);
     stage.pods.thaw('arc-1');
     await sized(stage);
-    await stage.settled({ voters: [...ids(2), 'arc-2~2'] });
-    stage.expectDeletes(['arc-2']);
+    await stage.settled({ voters: ids(3) });
+    stage.expectDeletes([]);
   },
 );
 

@@ -1,0 +1,124 @@
+/** The removal delay: a member has been undesired and silent for all of it, without a break, while the store was awake. */
+import { labelOf } from '../../api/text.ts';
+import { refuse } from '../model/check.ts';
+import type { Refusal } from '../model/check.ts';
+import { viewLabel } from '../model/identity.ts';
+import { isDesired } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
+import { isDeletedByLastStep } from '../state/planned-removal.ts';
+import { longestSilence, silenceIn } from '../state/signs-of-life.ts';
+import { delayStartOf, silenceTimerOf } from '../state/silence-timers.ts';
+import type { Target } from '../state/target.ts';
+import { inNoOtherPod } from './anonymous-checks.ts';
+import { decommissionCommand } from './decommission-command.ts';
+import { decommissionSpent } from './identity-checks.ts';
+
+/** Passes unless the member was seen to run a whole delay after its pod was deleted. Only `spec.decommission` overrides it. */
+export function notOutlived(target: Target, context: Context): Refusal | undefined {
+  const { id, podOrdinal, decommission } = target;
+  if (context.memory.outlivedPods?.has(id) !== true || decommission === 'open') return undefined;
+  if (decommission === 'honoured') return decommissionSpent;
+  const first = isDesired(podOrdinal, context.facts) ? 'scale its pod away and ' : '';
+  const message =
+    `Member ${labelOf(target)} kept running for longer than spec.removal.delay after its pod was deleted, so it may ` +
+    'run in another cluster or on a lost node. The operator does not remove it, even if it stops. Once it is ' +
+    `permanently gone, ${first}run \`${decommissionCommand(id, context)}\`.`;
+  return refuse('Blocked', 'StillAlive', message);
+}
+
+/** Passes if no pod responds as this member, and the leader has not heard from it just now. */
+export function notHeard(target: Target, { facts, memory, now }: Context): Refusal | undefined {
+  const label = labelOf(target);
+  const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === target.id);
+  if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} still responds as member ${label}.`);
+  const until = (silenceTimerOf(target, memory)?.heardAt ?? -Infinity) + longestSilence;
+  if (now.monotonic >= until) return undefined;
+  const message =
+    `The leader still hears from ${label}, so its process runs on a lost node or in another cluster. The removal ` +
+    'delay starts once it is silent.';
+  return refuse('Blocked', 'StillAlive', message, until);
+}
+
+/** The delay if the operator's own step deleted the pod. It leaves time to revert `spec.replicas`. Milliseconds. */
+const plannedDelay = 5000;
+
+/**
+ * Passes once the member's silence timer has run for the removal delay. If the leader cannot report on the member, this
+ * passes when its pod has been absent for that long, and `leaderAccepts` or `noHeartbeat` names the cause.
+ */
+export function delayElapsed(target: Target, context: Context): Refusal | undefined {
+  const { memory, settings, now } = context;
+  const since = delayStartOf(target, memory);
+  if (since === undefined) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
+  const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
+  const until = since + delay;
+  if (now.monotonic >= until) return undefined;
+  return refuse('Waiting', 'Settling', describeWait(target, delay, context), until);
+}
+
+function describeWait(target: Target, delay: number, { memory, settings, raft }: Context): string {
+  if (raft.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true))
+    return `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`;
+  const cause = target.formerDisk ? 'Volume was lost' : 'Pod was deleted';
+  const wait = `${delay / 1000}s${delay === settings.delay ? ' (spec.removal.delay)' : ''}`;
+  if (!memory.awake) return `${cause}. The wait of ${wait} starts once the store has a verified leader.`;
+  return silenceTimerOf(target, memory)?.heardAt === undefined
+    ? `${cause}. Waiting ${wait} before removing its member.`
+    : `${cause}, but the leader has heard from its member since. Waiting for ${wait} of silence before removing it.`;
+}
+
+/** Whether the operator's own scaling step deleted the member's pod, and the member stopped with it. */
+export function isPlannedDeletion(target: Target, { facts, settings, memory }: Context): boolean {
+  const { podOrdinal } = target;
+  const set = podOrdinal && facts.sets.get(podOrdinal.set);
+  return (
+    typeof set === 'object' &&
+    isDeletedByLastStep(set, podOrdinal?.ordinal, settings.size, facts.cluster.status.scaling) &&
+    silenceTimerOf(target, memory)?.heardAt === undefined
+  );
+}
+
+/** Milliseconds until a failed read of the leader's records is repeated. */
+const retryAfter = 5000;
+
+/** Passes if the current leader's own records show that the member has stopped, as far as the store keeps any. */
+export function noHeartbeat(target: Target, context: Context): Refusal | undefined {
+  const { state, memory, traits } = context;
+  const { leader } = state;
+  if (!leader) return undefined; // `leaderAccepts` reports this.
+  const label = labelOf(target);
+  const { recordsError } = leader.view;
+  if (recordsError !== undefined) {
+    const message =
+      `Cannot verify that ${label} has stopped, because the leader ${viewLabel(leader.view)} did not report which ` +
+      `members it hears from. ${recordsError}. Check that the operator can read this path on spec.admin.port.`;
+    return refuse('Blocked', 'AdminUnreachable', message, leader.respondedAt + retryAfter);
+  }
+  const timer = silenceTimerOf(target, memory);
+  const silence = timer && silenceIn(timer.report, traits.heartbeatInterval);
+  if (silence?.kind === 'verified') return inNoOtherPod(target, true, context);
+  if (silence?.kind === 'unsupported') return withoutRecords(target, viewLabel(leader.view), context);
+  const message = `Pod was deleted. Checking whether the store still receives heartbeats from ${label}.`;
+  return refuse('Waiting', 'Settling', message, silence?.at);
+}
+
+/** Without any record, only the absence of the member's own pod shows that it has stopped. */
+function withoutRecords(target: Target, leader: string, context: Context): Refusal | undefined {
+  const { id, pod, formerDisk } = target;
+  const label = labelOf(target);
+  if (isConfusable(target, context.raft)) {
+    const remedy = `If this one is permanently gone, add ${id} to spec.decommission`;
+    const message = `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${remedy}.`;
+    return refuse('Blocked', 'StillAlive', message);
+  }
+  if (pod !== undefined && context.facts.pods.get(pod) === 'absent') return inNoOtherPod(target, false, context);
+  const message = formerDisk
+    ? `The leader ${leader} does not report whether it receives heartbeats from ${label}.`
+    : `Cannot verify that ${label} is dead: its pod is unknown and the store reports no heartbeat information.`;
+  return refuse('Blocked', 'StillAlive', message);
+}
+
+/** If another member has the same name, it is unknown which one lost its pod, unless `spec.decommission` says so. */
+function isConfusable({ id, name, decommission }: Target, { configuration }: Context['raft']): boolean {
+  return decommission !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
+}

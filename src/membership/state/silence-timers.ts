@@ -1,0 +1,110 @@
+import type { Facts, StoreTraits } from '../model/observation.ts';
+import type { ClusterState } from '../views/cluster-state.ts';
+import type { PodView } from '../views/leadership.ts';
+import type { AbsenceTimers } from './absence-timers.ts';
+import { longestGap } from './awake.ts';
+import type { Awake } from './awake.ts';
+import { contactIn, isCumulative, reportOn } from './signs-of-life.ts';
+import type { Report } from './signs-of-life.ts';
+
+/**
+ * Measures the removal delay of one member: since when it has been absent and silent without a break, while the store
+ * was awake. A sign of life restarts it, and so does a time in which one could have been missed. Times are monotonic
+ * milliseconds.
+ */
+export interface SilenceTimer {
+  readonly since: number;
+  /** The start of the absence timer that it belongs to. */
+  readonly absentSince: number;
+  /** The last sign of life during this absence. */
+  readonly heardAt: number | undefined;
+  /** See `Contact.aliveAfter`. */
+  readonly aliveAfter: number | undefined;
+  readonly report: Report;
+}
+
+/** By member ID. An absent member has none before the first report on it. */
+export type SilenceTimers = ReadonlyMap<string, SilenceTimer>;
+
+/** A member, or its leftover in the store's other records. */
+interface Subject {
+  readonly id: string;
+  readonly absenceKey: string;
+}
+
+interface Timers {
+  readonly absenceTimers: AbsenceTimers;
+  readonly silenceTimers: SilenceTimers;
+}
+
+interface Inputs {
+  readonly facts: Facts;
+  readonly state: ClusterState;
+  readonly traits: StoreTraits;
+}
+
+/** Applies the leader's report to the timers of the absent `subjects`. Without a report, no timer changes. */
+export function continueSilenceTimers(
+  subjects: readonly Subject[],
+  { awake, ...timers }: Timers & { readonly awake: Awake | undefined },
+  inputs: Inputs,
+): SilenceTimers {
+  const { leader } = inputs.state;
+  if (!leader || !awake || leader.view.recordsError !== undefined) return timers.silenceTimers;
+  const continued = new Map<string, SilenceTimer>();
+  for (const subject of subjects) {
+    const absentSince = timers.absenceTimers.get(subject.absenceKey)?.since;
+    // A response that was requested before the absence began says nothing about it.
+    if (absentSince === undefined || leader.queriedAt < absentSince) continue;
+    const before = silenceTimerOf(subject, timers);
+    continued.set(subject.id, afterReport(subject.id, before, { leader, absentSince, awake }, inputs));
+  }
+  return continued;
+}
+
+function afterReport(
+  id: string,
+  before: SilenceTimer | undefined,
+  { leader, absentSince, awake }: { readonly leader: PodView; readonly absentSince: number; readonly awake: Awake },
+  { facts, traits }: Inputs,
+): SilenceTimer {
+  const report = reportOn(id, leader, before?.report);
+  const contact = contactIn(report, before?.report, absentSince);
+  const responds = facts.readings.some(({ result }) => result.kind === 'view' && result.view.memberId === id);
+  const heardAt = responds ? report.respondedAt : (contact?.latest ?? before?.heardAt);
+  // A member that was added after its ordinal became absent does not inherit that time.
+  const isUnbroken = before
+    ? leavesNoGap(before.report, report, traits)
+    : report.queriedAt - absentSince <= longestGap && wasListed(id, facts);
+  const watchedSince = isUnbroken ? (before?.since ?? absentSince) : report.respondedAt;
+  return {
+    since: Math.max(watchedSince, awake.since, heardAt ?? -Infinity),
+    absentSince,
+    heardAt,
+    aliveAfter: contact?.aliveAfter ?? before?.aliveAfter,
+    report,
+  };
+}
+
+function leavesNoGap(last: Report, next: Report, traits: StoreTraits): boolean {
+  if (next.queriedAt - last.respondedAt <= longestGap) return true;
+  return last.leadership === next.leadership && [last, next].every((each) => isCumulative(each, traits));
+}
+
+function wasListed(id: string, { cluster: { status } }: Facts): boolean {
+  return status.members?.some((row) => row.id === id) === true;
+}
+
+/** The timer of the member's current absence. Watch events end an absence, and thereby its silence timer. */
+export function silenceTimerOf(
+  { id, absenceKey }: Subject,
+  { absenceTimers, silenceTimers }: Timers,
+): SilenceTimer | undefined {
+  const timer = silenceTimers.get(id);
+  return timer?.absentSince === absenceTimers.get(absenceKey)?.since ? timer : undefined;
+}
+
+/** When the member's removal delay began, or its absence if no leader has reported on it. Undefined if it is not absent. */
+export function delayStartOf(subject: Subject, timers: Timers): number | undefined {
+  return (silenceTimerOf(subject, timers) ?? timers.absenceTimers.get(subject.absenceKey))?.since;
+}

@@ -1,0 +1,83 @@
+import { labelOf } from '../../../api/text.ts';
+import type { Assessment } from '../../assess/assessment.ts';
+import { describeVerdict } from '../../assess/member-assessment.ts';
+import { hasLostDisk } from '../../checks/disk-checks.ts';
+import { isDesired } from '../../model/observation.ts';
+import type { Finding } from '../../model/records.ts';
+import { isBeingRemoved } from '../../state/removal-progress.ts';
+import { isHibernating } from '../../views/hibernation.ts';
+import type { Findings } from './findings.ts';
+import { rejoining } from './progress.ts';
+
+const inSync = {
+  status: 'True',
+  reason: 'InSync',
+  message: 'No member is waiting to be removed, and every clustered pod is a member.',
+} as const;
+
+/** True if the members match the desired pods. False from when a member's pod is scaled away until its removal is verified. */
+export function membersSync(findings: Findings): Finding {
+  return membershipFault(findings) ?? blockedDeparture(findings) ?? describeDepartures(departing(findings)) ?? inSync;
+}
+
+/** What keeps the cluster from being Ready. A member that only waits for its pod to stop or for the delay does not. */
+export function membershipFault({ context, assessments, absentees }: Findings): Finding | undefined {
+  const { state, removalProgress } = context;
+  if (!state.leader) return { status: 'Unknown', ...state.problem };
+  const isPlanned = removalProgress.kind === 'inFlight' && removalProgress.record.planned === true;
+  const removing = assessments.filter(({ target }) => isBeingRemoved(target.id, removalProgress) && !isPlanned);
+  const dead = assessments.filter((assessment) => assessment.isDead || removing.includes(assessment));
+  if (dead.length > 0) {
+    const reason = removing.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
+    return { status: 'False', reason, message: `Dead members not yet removed: ${namesOf(dead)}. ${nextStep(dead)}` };
+  }
+  const strays = absentees.filter(({ isMissing }) => isMissing);
+  const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
+    ([message, alike]) => `${alike.map(({ pod }) => pod).join(', ')}: ${message}`,
+  );
+  if (causes.length > 0) return { status: 'False', reason: 'MemberMissing', message: causes.join(' ') };
+  const wait = rejoining(absentees);
+  return wait && { ...wait, status: 'False' };
+}
+
+/** A member without a desired pod that stays until a user acts. Scaling to 0 is meant to keep every member. */
+export function blockedDeparture(findings: Findings): Finding | undefined {
+  const { facts, settings } = findings.context;
+  const blocked = departing(findings).filter(({ refusal }) => refusal.verdict === 'Blocked');
+  return isHibernating(facts, settings) ? undefined : describeDepartures(blocked);
+}
+
+/** The members whose pod is not desired, or has lost their data. */
+function departing({ context, assessments }: Findings): readonly Assessment[] {
+  return assessments.filter(({ target }) =>
+    isDesired(target.podOrdinal, context.facts)
+      ? hasLostDisk(target, context)
+      : target.podOrdinal !== undefined || target.decommission === 'open',
+  );
+}
+
+function describeDepartures(members: readonly Assessment[]): Finding | undefined {
+  const [first] = members.toSorted(byProgress);
+  if (!first) return undefined;
+  const message = `Members not yet removed: ${namesOf(members)}. ${nextStep(members)}`;
+  return { status: 'False', reason: first.refusal.reason, message };
+}
+
+function namesOf(members: readonly Assessment[]): string {
+  return members.map(({ target }) => labelOf(target)).join(', ');
+}
+
+/** The next step for the member whose removal is most advanced. */
+function nextStep(members: readonly Assessment[]): string {
+  const steps = members
+    .toSorted(byProgress)
+    .map((each) => (members.length > 1 ? `${labelOf(each.target)}: ${describeVerdict(each)}` : describeVerdict(each)));
+  return steps.slice(0, 1).join('');
+}
+
+/** Verdicts, from least to most advanced. */
+const progress: readonly string[] = ['Waiting', 'Removing'];
+
+function byProgress(a: Assessment, b: Assessment): number {
+  return progress.indexOf(b.refusal.verdict) - progress.indexOf(a.refusal.verdict);
+}
