@@ -25,7 +25,7 @@ export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   const { screen } = stage;
   screen.text(
     'Kubernetes deletes the two pods with the highest ordinals. Here they are killed with SIGKILL, so they ' +
-      'cannot leave the Raft cluster first.',
+      'cannot leave the Raft cluster first. Lines with ↳ show the conditions as they change.',
   );
   screen.gap();
   stage.bed.agent.ungraceful(NAMESPACE);
@@ -33,6 +33,7 @@ export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   await stage.show('scale', 'statefulset', stage.set, `--replicas=${REMAINING}`);
   const settling = await appear(stage);
   await watching.shows({ LIVE: String(REMAINING), REASON: 'Settling' });
+  await watching.has('MembersInSync=False');
   const dead = settling.members?.filter(({ live }) => !live) ?? [];
   const last = dead.at(-1);
   expectThat(last !== undefined && settling.faultTolerance === 0, 'the dead voters cost all of the fault tolerance');
@@ -55,6 +56,7 @@ export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   );
   await votersEverywhere(stage, REMAINING);
   await watching.shows({ VOTERS: String(REMAINING), READY: 'True' });
+  await watching.has('MembersInSync=True');
   watching.stop();
   const seen = facts(dead, settling, healthy, stage.store.removals());
   screen.gap();

@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
-import { killedWithParent } from '../testbed/killed-with-parent.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import type { Stage } from './stage.ts';
+import { watchConditions } from './watch-conditions.ts';
+import type { ConditionWatch } from './watch-conditions.ts';
+import { watchWithKubectl } from './watch-kubectl.ts';
 
 /** Widths that fit the longest values, so that the columns do not move when values change. */
 const WIDTHS: Readonly<Record<string, number>> = { READY: 7, REASON: 18 };
@@ -12,29 +12,24 @@ const ELAPSED = 7;
 
 type Row = Readonly<Record<string, string>>;
 
-export interface Watching {
+export interface Watching extends ConditionWatch {
   /** Resolves when the newest row on the screen has these values. */
   shows(values: Row): Promise<void>;
-  stop(): void;
 }
 
-/** Prints `kubectl get raft --watch` until it is stopped: each row that changed, with the elapsed seconds. */
-export async function watchRaft({ bed, kubeconfig, screen, set, store }: Stage): Promise<Watching> {
+/** Prints `kubectl get raft --watch` until it is stopped: each row and condition that changed, with the elapsed seconds. */
+export async function watchRaft(stage: Stage): Promise<Watching> {
+  const { screen, set, store } = stage;
   const widths = { ...WIDTHS, LEADER: store.idLength };
   const began = performance.now();
-  const child = spawn(
-    ...killedWithParent(bed.controlPlane.kubectl, [`--kubeconfig=${kubeconfig}`, 'get', 'raft', '--watch']),
-    {
-      stdio: ['ignore', 'pipe', 'ignore'],
-      env: { PATH: process.env['PATH'] ?? '', HOME: bed.run.folder('home') },
-    },
-  );
-  const stop = (): void => void child.kill('SIGKILL');
-  bed.onStop(async () => stop());
+  const print = (text: string): void => {
+    const elapsed = `+${((performance.now() - began) / 1_000).toFixed(1)} s`;
+    screen.output(`${elapsed.padStart(ELAPSED)}  ${text}`);
+  };
   let columns: readonly string[] | undefined;
   let newest: Row = {};
   screen.command('kubectl get raft --watch');
-  createInterface(child.stdout).on('line', (line) => {
+  const stopRows = watchWithKubectl(stage, [], (line) => {
     const cells = line.trim().split(/\s{2,}/);
     if (columns === undefined) {
       columns = cells;
@@ -45,8 +40,7 @@ export async function watchRaft({ bed, kubeconfig, screen, set, store }: Stage):
     // Skip changes that no column shows.
     if (columns.every((column) => column === 'AGE' || row[column] === newest[column])) return;
     newest = row;
-    const elapsed = `+${((performance.now() - began) / 1_000).toFixed(1)} s`;
-    screen.output(`${elapsed.padStart(ELAPSED)}  ${aligned(columns, cells, widths)}`);
+    print(aligned(columns, cells, widths));
   });
   const shows = async (values: Row): Promise<void> => {
     const expected = Object.entries(values);
@@ -57,7 +51,12 @@ export async function watchRaft({ bed, kubeconfig, screen, set, store }: Stage):
     );
   };
   await shows({ NAME: set });
-  return { shows, stop };
+  const conditions = await watchConditions(stage, (changes) => print(`  ↳ ${changes}`));
+  const stop = (): void => {
+    stopRows();
+    conditions.stop();
+  };
+  return { ...conditions, shows, stop };
 }
 
 function aligned(
