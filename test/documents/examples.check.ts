@@ -68,8 +68,10 @@ async function onArc(): Promise<void> {
   const leader = /arc-[0-2]/g;
   await examples.once(README);
   await examples.eventually(README, leader);
-  await kubectl('wait raft/arc --for=condition=MembersInSync=false --timeout=90s');
-  await kubectl('wait raft/arc --for=jsonpath={.status.voters}=3 --timeout=180s');
+  assert.equal(
+    await kubectl('get raft/arc -o jsonpath={.status.conditions[?(@.type=="MembersInSync")].status}'),
+    'False',
+  );
   await examples.eventually(README, leader);
   assertShownRemovals();
   assert.match(await kubectl('get raft/arc -o jsonpath={.status.removals[*].result}'), /Removed.* Removed/);

@@ -17,7 +17,7 @@ const abbreviations: readonly (readonly [RegExp, string])[] = [
 
 /** Conditions that a summary leaves out while they read exactly like this. Change a reworded one here too. */
 const normalConditions: Readonly<Record<string, string>> = {
-  MembersInSync: 'True InSync: There are no dead members, and every clustered pod is a member.',
+  MembersInSync: 'True InSync: No member is waiting to be removed, and every clustered pod is a member.',
   ScaleDownSafe: 'True ScaleDownPossible: Every StatefulSet can be scaled down by one pod safely.',
   RemovalBlocked: 'False NotBlocked: No removal is blocked by a safety check.',
 };
