@@ -948,7 +948,9 @@ spec:
                         description: Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.
                         type: boolean
                       dead:
-                        description: True once the member has been without its pod and silent for spec.removal.delay. No removal depends on it.
+                        description:
+                          True once the pod has been scaled away for spec.removal.delay, unless the member was heard. No removal
+                          depends on it.
                         type: boolean
                       outlivedPod:
                         description:

@@ -47,7 +47,7 @@ const member = z.object({
   }),
   dead: z.boolean().optional().meta({
     description:
-      'True once the member has been without its pod and silent for spec.removal.delay. No removal depends on it.',
+      'True once the pod has been scaled away for spec.removal.delay, unless the member was heard. No removal depends on it.',
   }),
   outlivedPod: z
     .boolean()

@@ -1,6 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { notOutlived } from '../../src/membership/checks/delay-checks.ts';
 import { newMemory } from '../../src/membership/state/memory.ts';
+import { memberTargets } from '../../src/membership/state/target.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import { verifiedBy } from './proof.ts';
@@ -170,6 +172,13 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
     test('stays protected if its pod returns without it', () => {
       const world = outlived().scale('arc', 5).responds('arc-4', { kind: 'notClustered', message: 'empty' });
       expect(timeUntilRemoved(world.polledFor(5000).scale('arc', 4))).toBe(Infinity);
+    });
+
+    test('must lose its pod before it can be decommissioned, even if that pod has lost its disk', () => {
+      const world = outlived().scale('arc', 5).responds('arc-4', { kind: 'notClustered', message: 'empty' });
+      const context = world.context();
+      const refusals = memberTargets(context).flatMap((target) => notOutlived(target, context) ?? []);
+      expect(refusals).toMatchObject([{ message: expect.stringContaining('scale its pod away and run') }]);
     });
 
     test('is forgotten once it has left', () => {

@@ -56,7 +56,6 @@ export function isDead(target: Target, context: Context): boolean {
   const wasDead = row?.dead === true || row?.reason === 'ObserveOnly';
   if (wasDead && silenceTimerOf(target, context.memory)?.heardAt === undefined) return true;
   return (
-    context.state.leader !== undefined &&
     !delayElapsed(target, context) &&
     !(isPlannedDeletion(target, context) && noHeartbeat(target, context)?.reason === 'Settling')
   );

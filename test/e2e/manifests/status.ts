@@ -19,6 +19,7 @@ const memberStatus = {
   removableAt: now,
   departure: 'arc-reader-3:0123456789abcdef',
   dead: true,
+  outlivedPod: true,
   selfReport: 'Sealed',
   replicaProblem: 'NotCurrent',
   message: 'Pod arc-reader-3 is permanently gone. Removing its member.',

@@ -37,12 +37,13 @@ test('one removal needs few requests', async () => {
     // Settling, RemovingVoter, Removed.
     'api POST events': 3,
   });
-  expect(reads).toBeLessThanOrEqual(22);
+  // This includes a poll every 10 s of the delay.
+  expect(reads).toBeLessThanOrEqual(30);
 });
 
 test('the second of two removals needs fewer requests', async () => {
   const { 'store GET': reads, 'api PUT raftclusters': writes, 'store DELETE': removals } = await costOf(3);
   expect(removals).toBe(2);
   expect(writes).toBeLessThanOrEqual(7);
-  expect(reads).toBeLessThanOrEqual(33);
+  expect(reads).toBeLessThanOrEqual(39);
 });
