@@ -15,6 +15,13 @@ const maxUrgentInRow = 3;
  */
 const maxRecent = 16;
 const recentFor = 250;
+/**
+ * While the event loop is busy for over this share of the time, a slow key is waiting for the CPU and not for its store. It
+ * then counts for up to `longestRecent` milliseconds. Otherwise each delay would admit more keys and cause more delay, until
+ * their reads expire and must be repeated.
+ */
+const busyShare = 0.75;
+const longestRecent = 2000;
 
 /** Milliseconds within which a queued key is expected to start, and a reconcile to end if no pod hangs. */
 const [soon, brief] = [5000, 250];
@@ -36,7 +43,7 @@ export class WorkQueue {
   readonly #urgent = new Map<string, number>();
   readonly #waiting = new Map<string, number>();
   readonly #processing = new Map<string, number>();
-  /** Keys whose processing began within `recentFor`, each with the timer that removes it. */
+  /** Keys that count towards `maxRecent`, each with the timer that reviews that. */
   readonly #recent = new Map<string, Timer>();
   /** The keys in `#recent` that were urgent. */
   readonly #recentUrgent = new Set<string>();
@@ -169,12 +176,19 @@ export class WorkQueue {
     this.#urgentInRow = queue === this.#urgent ? this.#urgentInRow + 1 : 0;
     if (queue === this.#urgent) this.#recentUrgent.add(key);
     this.#processing.set(key, this.#now());
-    this.#recent.set(
-      key,
-      this.#clock.after(recentFor, () => this.#freeSlot(key)),
-    );
+    this.#holdSlot(key, this.#now() + longestRecent);
     this.#metrics.time('workqueue_queue_duration_seconds', queueLabels, this.#now() - since);
     this.#workers.shift()?.(key);
+  }
+
+  #holdSlot(key: string, latest: number): void {
+    const [since, busyBefore] = [this.#now(), this.#clock.busyTime()];
+    const review = (): void => {
+      const isBusy = this.#clock.busyTime() - busyBefore > busyShare * (this.#now() - since);
+      if (isBusy && this.#now() < latest) this.#holdSlot(key, latest);
+      else this.#freeSlot(key);
+    };
+    this.#recent.set(key, this.#clock.after(recentFor, review));
   }
 
   #freeSlot(key: string): void {

@@ -231,6 +231,43 @@ test('dispatches sixteen keys at once, and another for each that is slow or done
   expect(taken).toHaveLength(33);
 });
 
+describe('while the process is short of CPU', () => {
+  async function withFortyKeys() {
+    const { clock, queue, taken, take, now } = setUp();
+    clock.busyTime = now;
+    for (let index = 0; index < 40; index++) {
+      queue.add(`key-${index}`);
+      take();
+    }
+    await clock.advance(500);
+    return { clock, queue, taken };
+  }
+
+  test('only a key that is done admits another', async () => {
+    const { clock, queue, taken } = await withFortyKeys();
+    expect(taken).toHaveLength(16);
+    queue.done('key-3', Infinity);
+    await clock.advance(0);
+    expect(taken).toHaveLength(17);
+  });
+
+  test('slow keys admit others as soon as the shortage ends', async () => {
+    const { clock, taken } = await withFortyKeys();
+    const busyTime = clock.busyTime();
+    clock.busyTime = () => busyTime;
+    await clock.advance(250);
+    expect(taken).toHaveLength(32);
+  });
+
+  test('slow keys delay others for at most two seconds', async () => {
+    const { clock, taken } = await withFortyKeys();
+    await clock.advance(1499);
+    expect(taken).toHaveLength(16);
+    await clock.advance(1);
+    expect(taken).toHaveLength(32);
+  });
+});
+
 test('a key is imminent for five seconds after it is queued, and for 250 ms after it starts', async () => {
   const { clock, queue, take } = setUp();
   queue.add('a');
