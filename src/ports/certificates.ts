@@ -1,5 +1,7 @@
 import { createHash, X509Certificate } from 'node:crypto';
 
+import { sha256 } from './digest.ts';
+
 /** The dates and the identity of an X.509 certificate. Times are wall-clock milliseconds. */
 export interface Certificate {
   /** The common name, or else the whole subject. It may be empty, and is untrusted text. */
@@ -21,8 +23,23 @@ export function certificatesIn(pem = ''): readonly Certificate[] {
   return blocks.flatMap((block) => parseCertificate(block) ?? []);
 }
 
+/** The latest results, by a digest of the input. The pods of a store present the same CA, and often the same certificate. */
+const recent = new Map<string, Certificate | undefined>();
+/** Enough for the stores that are connected to at the same time. */
+const maxRecent = 256;
+
 /** Parses PEM or DER. Undefined if that fails. */
 export function parseCertificate(encoded: string | Uint8Array): Certificate | undefined {
+  const digest = sha256(encoded);
+  const certificate = recent.get(digest) ?? parse(encoded);
+  recent.delete(digest);
+  recent.set(digest, certificate);
+  const [oldest = ''] = recent.keys();
+  if (recent.size > maxRecent) recent.delete(oldest);
+  return certificate;
+}
+
+function parse(encoded: string | Uint8Array): Certificate | undefined {
   try {
     const parsed = new X509Certificate(encoded);
     const { publicKey, validFromDate, validToDate } = parsed;
