@@ -36,8 +36,13 @@ export async function readCredentials(
 ): Promise<Credentials> {
   const { tokenSecretRef, passwordSecretRef, caSecretRef, caConfigMapRef, clientCertificateSecretRef, restApi } = admin;
   const usersRef = admin.nats?.accountUsersSecretRef;
-  const read = async (name: string, kind: Kind = 'Secret'): Promise<Values> =>
-    readValues(client, kind, { namespace, name }, signal);
+  const reads = new Map<string, Promise<Values>>();
+  // One Secret often holds the CA, the certificate and its key.
+  const read = async (name: string, kind: Kind = 'Secret'): Promise<Values> => {
+    const values = reads.get(`${kind}/${name}`) ?? readValues(client, kind, { namespace, name }, signal);
+    reads.set(`${kind}/${name}`, values);
+    return values;
+  };
   const readKey = async ({ name, key }: Ref<'tokenSecretRef'>, kind?: Kind) => (await read(name, kind))(key);
   const readUser = async ({ name, key, usernameKey }: Ref<'passwordSecretRef'>) => {
     const values = await read(name);

@@ -43,6 +43,17 @@ test('reads a password, and a client certificate with its key in one request', a
   expect(kube.count('get', 'secrets')).toBe(2);
 });
 
+test('reads a Secret once however often the spec names it, and a ConfigMap of that name separately', async () => {
+  const kube = new FakeKube();
+  kube.put(secret('tls', { 'ca.crt': 'CA', 'tls.crt': 'PEM', 'tls.key': 'KEY' }));
+  kube.put({ ...secret('tls', {}), kind: 'ConfigMap', data: { 'ca.crt': 'BUNDLE' } });
+  const client = { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'tls' } };
+  expect(await read(kube, { ...client, ...ca }, 'Etcd')).toMatchObject({ ca: 'CA', client: { cert: 'PEM' } });
+  expect(kube.count('get', 'secrets')).toBe(1);
+  const withBundle = await read(kube, { ...client, caConfigMapRef: { name: 'tls' } }, 'Etcd');
+  expect(withBundle).toMatchObject({ ca: 'BUNDLE', client: { cert: 'PEM' } });
+});
+
 test('reads the username from the password’s Secret, as in a basic-auth Secret', async () => {
   const kube = new FakeKube();
   kube.put(secret('basic', { username: 'made-up\n', password: 'canary' }));
