@@ -4,7 +4,7 @@ import { AdminAccessCache } from './controller/admin/admin-access-cache.ts';
 import { measuredDriver } from './controller/admin/measured-driver.ts';
 import { TlsClients } from './controller/admin/tls-clients.ts';
 import { BudgetWatch } from './controller/budgets/budget-watch.ts';
-import type { BudgetScope } from './controller/budgets/budget-watch.ts';
+import type { BudgetScope } from './controller/budgets/budget-scope.ts';
 import { Caches } from './controller/cache/caches.ts';
 import { MemoryStore } from './controller/cache/memory-store.ts';
 import type { CachedCluster } from './controller/cache/projections.ts';

@@ -3,7 +3,8 @@ import type { StoreEvent } from '../kube/watch/object-store.ts';
 import { pollIntervalOf } from '../membership/model/settings.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
-import type { BudgetScope } from './budgets/budget-watch.ts';
+import { clustersIn } from './budgets/budget-scope.ts';
+import type { BudgetScope } from './budgets/budget-scope.ts';
 import { usesBudgets } from './budgets/budget.ts';
 import { changeOf, setsOf } from './cache/caches.ts';
 import type { Caches } from './cache/caches.ts';
@@ -151,9 +152,9 @@ export class Controller {
   }
 
   /** Called when a PodDisruptionBudget or the state of its watch changes. */
-  onBudgets({ namespace, uid }: BudgetScope): void {
-    for (const cluster of this.#options.caches.clusters(namespace)) {
-      if (!usesBudgets(cluster) || (uid !== undefined && uid !== cluster.uid)) continue;
+  onBudgets(scope: BudgetScope): void {
+    const { namespace, uid } = scope;
+    for (const cluster of clustersIn(scope, this.#options.caches)) {
       // Its budget may have been read or loosened only after a pod left. Other budgets in the namespace cannot cause that.
       if (uid !== undefined || namespace === undefined) this.#closeBudget(cluster);
       this.#enqueue(keyOf(cluster), true, false);

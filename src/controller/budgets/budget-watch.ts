@@ -13,15 +13,11 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Random } from '../../ports/random.ts';
 import type { CachedCluster, CachedPod } from '../cache/projections.ts';
+import { scopeOf } from './budget-scope.ts';
+import type { BudgetScope } from './budget-scope.ts';
 import { describeRefusal, knownBudgets, projectBudget } from './budget.ts';
 import type { BudgetSource, CachedBudget } from './budget.ts';
 import { PvcWatch } from './pvc-watch.ts';
-
-/** The RaftClusters that a change affects: one, all in a namespace, or all. */
-export interface BudgetScope {
-  readonly namespace?: string;
-  readonly uid?: string | undefined;
-}
 
 interface BudgetWatchOptions {
   readonly client: Pick<KubeClient, 'get' | 'list' | 'watch'>;
@@ -116,7 +112,8 @@ export class BudgetWatch implements BudgetSource {
     this.#matched.delete(event.object.namespace);
     if (!this.#reflector.state.synced) return;
     const { namespace, ownerUid } = event.object;
-    if (event.type !== 'updated' || event.previous.ownerUid !== ownerUid) return this.#options.onChange({ namespace });
+    if (event.type !== 'updated') return this.#options.onChange(scopeOf(event.object));
+    if (event.previous.ownerUid !== ownerUid) return this.#options.onChange({ namespace });
     if (!isDeepStrictEqual(relevantIn(event.previous), relevantIn(event.object)))
       this.#options.onChange({ namespace, uid: ownerUid });
   }

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 
 import { budgetObject, projectBudget } from '../../../src/controller/budgets/budget.ts';
 import { BudgetWatch } from '../../../src/controller/budgets/budget-watch.ts';
-import type { BudgetScope } from '../../../src/controller/budgets/budget-watch.ts';
+import type { BudgetScope } from '../../../src/controller/budgets/budget-scope.ts';
 import { projectCluster, projectPod } from '../../../src/controller/cache/projections.ts';
 import { createHttpClient } from '../../../src/http/client.ts';
 import { KubeClient } from '../../../src/kube/kube-client.ts';
@@ -76,6 +76,15 @@ test('budgets are watched from the first request, and only changes that affect a
     own: { minAvailable: 1, healthy: 1 },
     others: [{ name: 'chart', pods: ['arc-0'] }],
   });
+});
+
+test('a budget of the operator that appears or disappears concerns only the pods that it names', async () => {
+  watch.factsOf(cluster, pods);
+  const stream = await watchOf('poddisruptionbudgets');
+  stream.bookmark('1', true).event('ADDED', own('2', 0)).event('DELETED', own('3', 0));
+  await eventually('the last event', () => changes.length >= 3);
+  const scope = { namespace, budget: { name: 'raftcluster-arc', pods: ['arc-0'] } };
+  expect(changes).toEqual([{}, scope, scope]);
 });
 
 test('budgets are matched against the pods again only after either has changed', async () => {
