@@ -3,14 +3,14 @@ import type { CreateHttpClient, HttpClient, HttpRequest, TlsOptions } from '../p
 import { leases, podDisruptionBudgets } from './resource.ts';
 import type { Resource } from './resource.ts';
 
-export type PoolName = 'lease' | 'budgets' | 'writes' | 'reads' | 'watches';
+export type PoolName = 'lease' | 'budgetReads' | 'budgetWrites' | 'writes' | 'reads' | 'watches';
 
 type Pools = Readonly<Record<PoolName, HttpClient>>;
 
 /** The pool that is reserved for this request, if there is one. */
 export function reservedPool(resource: Resource, method: HttpRequest['method']): PoolName | undefined {
   if (resource === leases) return 'lease';
-  if (resource === podDisruptionBudgets && method !== 'GET') return 'budgets';
+  if (resource === podDisruptionBudgets) return method === 'GET' ? 'budgetReads' : 'budgetWrites';
   return undefined;
 }
 
@@ -65,7 +65,9 @@ export class ConnectionPools {
     return {
       // The second serves the retry while the first is still trying to connect.
       lease: pool(2),
-      budgets: pool(128),
+      // Closing a budget begins with a read, and a failed node closes hundreds at once.
+      budgetReads: pool(32),
+      budgetWrites: pool(128),
       writes: pool(64),
       // Webhooks do not delay reads. With 32, a startup with thousands of objects saturated the CPU and was slower.
       reads: pool(8),

@@ -45,6 +45,8 @@ test.each<[Kind, number, Kind]>([
   ['Lease renewal', 200, 'status write'],
   ['Lease renewal', 200, 'pod read'],
   ['Lease read', 200, 'pod read'],
+  ['budget read', 31, 'budget read'],
+  ['budget read', 200, 'pod read'],
   ['budget read', 200, 'budget write'],
   ['budget read', 200, 'status write'],
   ['budget write', 127, 'budget write'],
