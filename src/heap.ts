@@ -16,6 +16,21 @@ const always = ['--no-allocation-site-pretenuring', '--no-maglev-destroy-on-back
 const saveMemory = ['--optimize-for-size', '--heap-growing-percent=0', '--parallel-scavenge'];
 const saveTime = ['--no-optimize-for-size', '--heap-growing-percent=20', '--no-parallel-scavenge'];
 const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--no-parallel-scavenge'];
+const catchUp = ['--no-optimize-for-size', '--heap-growing-percent=100', '--no-parallel-scavenge'];
+
+/** The process is catching up while its event loop is busy for over this share of the time. */
+const busyShare = 0.5;
+/** The share of the memory limit that a doubled heap may fill. */
+const usableShare = 0.8;
+
+export interface HeapInputs {
+  /** Undefined until the count is known. */
+  readonly clusters: () => number | undefined;
+  /** Bytes. */
+  readonly memoryLimit: number;
+  readonly memoryUsage: () => Pick<NodeJS.MemoryUsage, 'rss' | 'heapUsed'>;
+  readonly setFlag?: (flag: string) => void;
+}
 
 /**
  * Tunes V8 for memory while there are few RaftClusters, and for speed while there are many or the count is unknown. V8
@@ -25,16 +40,26 @@ const saveMoreTime = ['--no-optimize-for-size', '--heap-growing-percent=40', '--
  * generation, which is expensive to collect. Few young objects survive, so a parallel scavenge uses more CPU than a
  * single thread. A full collection runs after 20% growth. With 10,000 RaftClusters, that used 20% more CPU than a
  * threshold of 40%. With 1,000 it uses no more CPU, and 5 MB less memory.
+ *
+ * A start or a mass failure promotes objects much faster, and full collections then took a fifth of the CPU. So while the
+ * process is busy, the heap may double between two of them, if the memory limit has room for that.
  */
-export function fitHeap(clock: Clock, clusters: () => number | undefined, setFlag = setFlagsFromString): void {
+export function fitHeap(clock: Clock, inputs: HeapInputs): void {
+  const { clusters, memoryLimit, memoryUsage, setFlag = setFlagsFromString } = inputs;
+  const hasRoomToDouble = (): boolean => {
+    const { rss, heapUsed } = memoryUsage();
+    return rss + heapUsed <= usableShare * memoryLimit;
+  };
   always.forEach((flag) => setFlag(flag));
   let flags: readonly string[] = [];
-  const adjust = (): void => {
+  const adjust = (isBusy: boolean): void => {
     const count = clusters() ?? veryMany;
-    const desired = count > veryMany ? saveMoreTime : count > many ? saveTime : saveMemory;
+    const usual = count > veryMany ? saveMoreTime : count > many ? saveTime : saveMemory;
+    const desired = isBusy && usual !== saveMemory && hasRoomToDouble() ? catchUp : usual;
     if (desired !== flags) desired.forEach((flag) => setFlag(flag));
     flags = desired;
-    clock.after(period, adjust);
+    const [since, busyBefore] = [clock.now().monotonic, clock.busyTime()];
+    clock.after(period, () => adjust(clock.busyTime() - busyBefore > busyShare * (clock.now().monotonic - since)));
   };
-  adjust();
+  adjust(false);
 }

@@ -8,6 +8,7 @@ import {
   bytesForBodies,
   bytesForConnections,
   containerMemoryLimit,
+  defaultLimit,
   MemoryBudget,
   memoryLimitFor,
 } from './http/memory-budget.ts';
@@ -72,7 +73,11 @@ async function main(): Promise<void> {
     stopping: stop.signal,
   });
   if (options.check) return check(operator);
-  fitHeap(clock, () => operator.size());
+  fitHeap(clock, {
+    clusters: () => operator.size(),
+    memoryLimit: memoryLimit ?? defaultLimit,
+    memoryUsage: () => process.memoryUsage(),
+  });
   const onFault = (error: unknown): void => log.error({ error }, 'Internal error while serving an HTTP request');
   const loop = new EventLoopWatch(clock);
   const health = healthServer(

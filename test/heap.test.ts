@@ -4,15 +4,13 @@ import { expect, test } from '@jest/globals';
 import { fitHeap } from '../src/heap.ts';
 import { ManualClock } from './kube/manual-clock.ts';
 
+const ampleMemory = { memoryLimit: 1000, memoryUsage: () => ({ rss: 100, heapUsed: 10 }) };
+
 test('V8 is tuned for memory with few RaftClusters, and for speed with many or an unknown number', async () => {
   const clock = new ManualClock();
   const flags: string[] = [];
   let clusters: number | undefined;
-  fitHeap(
-    clock,
-    () => clusters,
-    (flag) => void flags.push(flag),
-  );
+  fitHeap(clock, { clusters: () => clusters, ...ampleMemory, setFlag: (flag) => void flags.push(flag) });
   const [small, fast, faster] = [
     ['--optimize-for-size', '--heap-growing-percent=0', '--parallel-scavenge'],
     ['--no-optimize-for-size', '--heap-growing-percent=20', '--no-parallel-scavenge'],
@@ -28,14 +26,34 @@ test('V8 is tuned for memory with few RaftClusters, and for speed with many or a
   expect(flags).toEqual([...fast, ...small, ...fast, ...faster, ...small]);
 });
 
+test.each([
+  ['doubles while a large fleet keeps the process busy', { clusters: 1000, busy: 0.9, rss: 600 }, 100],
+  ['grows slowly at rest', { clusters: 1000, busy: 0.2, rss: 600 }, 20],
+  ['grows slowly near the memory limit', { clusters: 1000, busy: 0.9, rss: 601 }, 20],
+  ['stays small with few RaftClusters', { clusters: 10, busy: 0.9, rss: 100 }, 0],
+])('the heap %s', async (_, { clusters, busy, rss }, percent) => {
+  const clock = new ManualClock();
+  const flags: string[] = [];
+  const growth = () => flags.findLast((flag) => flag.startsWith('--heap-growing-percent'));
+  const busyUntil = clock.now().monotonic + 2000;
+  clock.busyTime = () => busy * Math.min(clock.now().monotonic, busyUntil);
+  fitHeap(clock, {
+    clusters: () => clusters,
+    memoryLimit: 1000,
+    memoryUsage: () => ({ rss, heapUsed: 200 }),
+    setFlag: (flag) => void flags.push(flag),
+  });
+  const usual = growth();
+  await clock.advance(2000);
+  expect(growth()).toBe(`--heap-growing-percent=${percent}`);
+  await clock.advance(1000);
+  expect(growth()).toBe(usual);
+});
+
 test('this Node.js knows each of these flags', () => {
   const flags = new Set<string>();
   for (const clusters of [0, 1000, 10_000])
-    fitHeap(
-      new ManualClock(),
-      () => clusters,
-      (flag) => void flags.add(flag),
-    );
+    fitHeap(new ManualClock(), { clusters: () => clusters, ...ampleMemory, setFlag: (flag) => flags.add(flag) });
   const { status, stderr } = spawnSync(process.execPath, [...flags, '--eval', ''], { encoding: 'utf8' });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });

@@ -19,7 +19,7 @@ const minBudget = 4 * MiB;
 /** A plain connection is cheap to reopen, so more of them are not worth their memory. */
 const maxPlainSockets = 5000;
 /** The limit of the manifests, assumed where the process has none. */
-const defaultLimit = 512 * MiB;
+export const defaultLimit = 512 * MiB;
 
 /** The cgroup's memory limit in bytes. Node.js reports "no limit" as 0 or as a huge number. */
 export function containerMemoryLimit(reported = process.constrainedMemory()): number | undefined {
