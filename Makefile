@@ -191,7 +191,7 @@ bench-nats: needs-all install dist/operator.js ### Measure the CPU and requests 
 bench-plugin: needs-all install ### Measure `kubectl raft status`, and `scan` of 50 stores (about 2 minutes).
 	@node bench/plugin.ts
 
-bench-scale: needs-all needs-namespaces install dist/operator.js ### Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP, without and with guards (about an hour). STORE=etcd-tls or arc-http, GUARDS=off or on, SIZE=10000, MEMORY=1024 and WITH=ours or go-lean select a run. REST=1 measures only at rest, ROUNDS=3 gives medians.
+bench-scale: needs-all needs-namespaces install dist/operator.js ### Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP, without and with guards (about an hour). STORE=etcd-tls or arc-http, GUARDS=off or on, SIZE=10000, MEMORY=1024 and WITH=ours or go-lean select a run. PHASES=start,lost-pods selects phases, REST=1 measures only at rest, ROUNDS=3 gives medians.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
 
 # The links to the manual depend on SOURCE and TAG, whose changes make cannot see.

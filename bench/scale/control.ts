@@ -116,6 +116,8 @@ export const store = {
   figures: async (): Promise<StoreFigures> => control(ports.storeControl, '/control/figures'),
   /** The longest interval between two requests to one member. Milliseconds. */
   longestPause: async () => (await control<{ readonly pause: number }>(ports.storeControl, '/control/pause')).pause,
+  /** When the member that has waited longest last got a request, in wall milliseconds. */
+  stalestPollAt: async () => (await control<{ readonly at: number }>(ports.storeControl, '/control/stalest')).at,
   /** How often the least polled member has been polled. */
   fewestPolls: async () => (await control<{ readonly polls: number }>(ports.storeControl, '/control/polls')).polls,
   kill: async (nodes: readonly (readonly [cluster: number, ordinal: number])[]) =>

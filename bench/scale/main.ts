@@ -6,6 +6,7 @@
  * STORE=etcd-tls,arc-http selects the stores, WITH=ours,go-lean,go the operators, and BUNDLE another build of this one.
  * GUARDS=off,on selects the runs without guards, which end with removals, and with every guard, which end with failures.
  * MEMORY=1024 sets the memory limit in MiB. REST=1 measures only at rest, and runs the operators at the same time.
+ * PHASES=start,settle,lost-pods selects what a run measures. settings.ts has the names.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

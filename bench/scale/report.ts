@@ -5,6 +5,10 @@ import type { RunResult } from './run-isolated.ts';
 /** The printed rows, in order. The figures are named in run/phases.ts and run/guards.ts. */
 const rows: readonly (readonly [title: string, of: (result: RunResult) => number, unit: string])[] = [
   ['start until all are Ready', figure('start'), 's'],
+  ['start: CPU until then', figure('startCpu'), 's'],
+  ['start until all budgets are open', figure('guarded'), 's'],
+  ['restart until every member is polled', figure('restart'), 's'],
+  ['restart: CPU until then', figure('restartCpu'), 's'],
   ['at rest: CPU per minute', figure('cpu'), 's'],
   ['at rest: store requests per minute', figure('requests'), ''],
   ['at rest: API requests per minute', figure('apiRequests'), ''],

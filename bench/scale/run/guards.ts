@@ -1,13 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import type { Managed } from '../../../test/testbed/processes.ts';
 import { now } from '../clock.ts';
 import { api, store } from '../control.ts';
 import type { BudgetVersion } from '../control.ts';
 import { nameOf, podsEach } from '../objects/numbering.ts';
 import type { Figures } from './phases.ts';
-import { megabytes } from './process-figures.ts';
 
 /** Milliseconds. */
 const timeout = 90_000;
@@ -46,7 +44,7 @@ function hasActiveGuards({ conditions, statefulSets, disruptionGuard, deletionGu
  * Kills one voter of each cluster at the same moment, and deletes its pod. Measures the time until the budget allows no
  * eviction, and until it is open again on the other four pods.
  */
-export async function podsLost(operator: Managed, clusters: readonly number[]): Promise<Figures> {
+export async function podsLost(clusters: readonly number[]): Promise<Figures> {
   const changes = await budgetsAfter(clusters, async () => api.losePods(clusters, failing));
   // A poll just before the pod's event drops the voter from the selector instead, which protects quorum as well.
   const dropped = changes.filter(([first]) => !first || first.minAvailable < first.pods.length).length;
@@ -57,7 +55,6 @@ export async function podsLost(operator: Managed, clusters: readonly number[]): 
     dropped,
     ...percentiles('reopened', reopened),
     budgetWrites: changes.flat().length / clusters.length,
-    highest: megabytes(operator, 'VmHWM'),
   };
 }
 

@@ -14,11 +14,22 @@ import { Processes } from '../../../test/testbed/processes.ts';
 import type { Managed } from '../../../test/testbed/processes.ts';
 import { now } from '../clock.ts';
 import { send, ports } from '../control.ts';
-import { defaultOpenSsl, isRestOnly, restSeconds } from '../settings.ts';
+import type { RunResult } from '../run-isolated.ts';
+import { defaultOpenSsl, phases, restSeconds } from '../settings.ts';
 import { countChangedBudgets, podsLost, untilBudgetsOpen, untilGuardsActive, votersFailedSilently } from './guards.ts';
 import { operatorNames, startOperator } from './operators.ts';
-import { atRest, restored, scaledDown, scrape, untilAllReady, untilSettled, countLostEvents } from './phases.ts';
+import {
+  atRest,
+  restored,
+  scaledDown,
+  scrape,
+  untilAllPolled,
+  untilAllReady,
+  untilSettled,
+  countLostEvents,
+} from './phases.ts';
 import type { Figures } from './phases.ts';
+import { megabytes } from './process-figures.ts';
 
 const [name, program = '', store = '', size = '', data = '', frames = '', guards = ''] = process.argv.slice(2);
 const operatorName = operatorNames.find((operator) => operator === name);
@@ -30,6 +41,8 @@ const livezPath = operatorName === 'ours' ? '/livez' : '/healthz';
 const [single, mass] = [200, 1000];
 /** The share of guarded clusters that lose a voter at once. */
 const failingShare = 0.2;
+/** Milliseconds that an operator has to exit. */
+const stopGrace = 10_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'raftcluster-operator-run-'));
 const processes = new Processes();
@@ -47,58 +60,68 @@ try {
   await lifetime.end();
 }
 
-async function measure(): Promise<{ readonly figures: Figures; readonly late: readonly number[] }> {
+async function measure(): Promise<RunResult> {
   // The namespace has only 127.0.0.0/8.
   execFileSync('ip', ['link', 'set', 'lo', 'up']);
   await serve('store', 'store/main.ts', ports.storeControl, [store, data]);
   await serve('API server', 'api-server/main.ts', ports.api, [store, size, data, frames, guards]);
-  const operator = startOperator(processes, operatorName ?? 'ours', program, folder);
-  const startup = await untilAllReady(operator, clusters, now());
-  if (guards === 'on') await untilBudgetsOpen(firstClusters(clusters));
-  if (guards === 'on' && operatorName === 'ours') await untilGuardsActive(firstClusters(clusters));
-  const liveness = await untilSettled(livezPath, guards === 'on' ? 4 : 2);
+  const { operator, figures: startup } = await startUp();
+  const settles = phases.has('settle') || phases.has('rest');
+  const settled = settles ? await untilSettled(livezPath, guards === 'on' ? 4 : 2) : {};
   const restingSince = now();
-  const resting = await atRest(operator, restSeconds);
+  const resting = phases.has('rest') ? { ...(await atRest(operator, restSeconds)), ...(await scrape(livezPath)) } : {};
+  const before = { ...startup, ...settled, ...resting };
   // On an overloaded machine the later phases may never finish.
-  console.error(`${operatorName} at rest: ${JSON.stringify({ ...startup, ...resting, load: loadavg()[0] })}`);
-  const scraped = await scrape(livezPath);
-  if (isRestOnly || guards === 'on') {
-    const failures = isRestOnly ? {} : await failVoters(operator, restingSince);
-    const load = loadavg()[1] ?? Number.NaN;
-    return { figures: { ...startup, ...resting, ...liveness, ...scraped, ...failures, load }, late: [] };
-  }
-  const sequential = firstClusters(Math.min(single, clusters));
-  const { late, figures } = await scaledDown(operator, { clusters: sequential, to: 4, every: 125 });
-  await restored(sequential);
-  const all = firstClusters(Math.min(mass, clusters));
-  const atOnce = await scaledDown(operator, { clusters: all, to: 3, every: 1 });
-  const events = operatorName === 'ours' ? await countLostEvents(late.length + atOnce.late.length) : {};
-  const early = [...late, ...atOnce.late].filter((milliseconds) => milliseconds < 0).length;
-  const wrong = (figures['wrong'] ?? 0) + (atOnce.figures['wrong'] ?? 0);
-  return {
-    figures: {
-      ...atOnce.figures,
-      ...startup,
-      ...resting,
-      ...liveness,
-      ...scraped,
-      ...events,
-      early,
-      wrong,
-      load: loadavg()[1] ?? Number.NaN,
-    },
-    late,
-  };
+  console.error(`${operatorName} so far: ${JSON.stringify({ ...before, load: loadavg()[0] })}`);
+  const { figures, late } = guards === 'on' ? await failVoters(restingSince) : await removeVoters(operator);
+  const last = { highest: megabytes(operator, 'VmHWM'), load: loadavg()[1] ?? Number.NaN };
+  return { figures: { ...figures, ...before, ...last }, late };
+}
+
+async function startUp(): Promise<{ readonly operator: Managed; readonly figures: Figures }> {
+  const launch = (): Managed => startOperator(processes, operatorName ?? 'ours', program, folder);
+  const first = launch();
+  const figures = await untilStarted(first);
+  if (!phases.has('restart')) return { operator: first, figures };
+  await first.stop(stopGrace);
+  const operator = launch();
+  return { operator, figures: { ...figures, ...(await untilAllPolled(operator)) } };
+}
+
+async function untilStarted(operator: Managed): Promise<Figures> {
+  const startedAt = now();
+  const ready = await untilAllReady(operator, clusters, startedAt);
+  if (guards !== 'on') return ready;
+  await untilBudgetsOpen(firstClusters(clusters));
+  const guarded = (now() - startedAt) / 1000;
+  if (operatorName === 'ours') await untilGuardsActive(firstClusters(clusters));
+  return { ...ready, guarded };
+}
+
+/** Some clusters are scaled down one after another and restored, and then many at once. */
+async function removeVoters(operator: Managed): Promise<RunResult> {
+  const few = firstClusters(Math.min(single, clusters));
+  const inTurn = phases.has('removals') ? await scaledDown(operator, { clusters: few, to: 4, every: 125 }) : undefined;
+  if (inTurn) await restored(few);
+  const many = { clusters: firstClusters(Math.min(mass, clusters)), to: 3, every: 1 };
+  const atOnce = phases.has('mass-removal') ? await scaledDown(operator, many) : undefined;
+  const results = [inTurn, atOnce].filter((result) => result !== undefined);
+  if (results.length === 0) return { figures: {}, late: [] };
+  const delays = results.flatMap(({ late }) => late);
+  const events = operatorName === 'ours' ? await countLostEvents(delays.length) : {};
+  const early = delays.filter((milliseconds) => milliseconds < 0).length;
+  const wrong = results.reduce((sum, { figures }) => sum + (figures['wrong'] ?? 0), 0);
+  return { figures: { ...atOnce?.figures, ...events, early, wrong }, late: inTurn?.late ?? [] };
 }
 
 /** One group of clusters loses a pod, and then another loses a voter silently. */
-async function failVoters(operator: Managed, restingSince: number): Promise<Figures> {
+async function failVoters(restingSince: number): Promise<RunResult> {
   const all = firstClusters(clusters);
   const count = Math.ceil(clusters * failingShare);
-  const lost = await podsLost(operator, all.slice(0, count));
-  const silent = await votersFailedSilently(all.slice(count, 2 * count));
+  const lost = phases.has('lost-pods') ? await podsLost(all.slice(0, count)) : {};
+  const silent = phases.has('silent-failures') ? await votersFailedSilently(all.slice(count, 2 * count)) : {};
   const flapped = await countChangedBudgets(all.slice(2 * count), restingSince);
-  return { ...lost, ...silent, flapped };
+  return { figures: { ...lost, ...silent, flapped }, late: [] };
 }
 
 function firstClusters(length: number): readonly number[] {

@@ -23,7 +23,20 @@ export async function untilAllReady(operator: Managed, clusters: number, started
     if (now() > latest) throw new Error(`not all RaftClusters are ready after ${timeouts.start / 1000} s`);
     await sleep(pause);
   }
-  return { start: (now() - startedAt) / 1000 };
+  return { start: (now() - startedAt) / 1000, startCpu: cpuSeconds(operator) };
+}
+
+/** Measures the time from a restart, with every status and budget in place, until every member has been polled again. */
+export async function untilAllPolled(operator: Managed): Promise<Figures> {
+  const startedAt = now();
+  const since = Date.now();
+  while ((await store.stalestPollAt()) < since) {
+    if (operator.over) throw new Error(`the operator exited: ${operator.logTail()}`);
+    if (now() > startedAt + timeouts.start)
+      throw new Error(`not all members are polled after ${timeouts.start / 1000} s`);
+    await sleep(pause);
+  }
+  return { restart: (now() - startedAt) / 1000, restartCpu: cpuSeconds(operator) };
 }
 
 /** Measures a period in which the operator only polls. */
@@ -59,7 +72,7 @@ export async function untilSettled(livezPath: string, polls: number): Promise<Fi
   if (now() >= latest) throw new Error(`some members were not polled ${polls} times in ${timeouts.settling / 1000} s`);
   // Otherwise the next poll of those members could fall on either side of the end of the measurement.
   await sleep(2000);
-  return { livez };
+  return { livez, pause: (await store.longestPause()) / 1000 };
 }
 
 export async function scrape(livezPath: string): Promise<Figures> {
@@ -106,7 +119,6 @@ export async function scaledDown(
       requestsEach: each(sum(after.store.requests) - sum(before.store.requests)),
       writes: after.api.written - before.api.written,
       writesEach: each(after.api.written - before.api.written),
-      highest: megabytes(operator, 'VmHWM'),
     },
   };
 }

@@ -27,6 +27,10 @@ export class Clusters {
     return this.#states.values().reduce((most, { longestPause }) => Math.max(most, longestPause), 0);
   }
 
+  get stalestPollAt(): number {
+    return this.#states.values().reduce((least, { stalestPollAt }) => Math.min(least, stalestPollAt), Infinity);
+  }
+
   get fewestPolls(): number {
     return this.#states.values().reduce((least, { fewestPolls }) => Math.min(least, fewestPolls), Infinity);
   }

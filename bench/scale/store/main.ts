@@ -21,6 +21,7 @@ const control = createServer((request, response) => {
   const reply = (body: object): void => void response.end(JSON.stringify(body));
   if (request.url === '/control/figures') return reply(clusters.figures);
   if (request.url === '/control/pause') return reply({ pause: clusters.longestPause });
+  if (request.url === '/control/stalest') return reply({ at: clusters.stalestPollAt });
   if (request.url === '/control/polls') return reply({ polls: clusters.fewestPolls });
   if (request.url === '/control/removals') return reply(clusters.takeRemovals());
   void (request.url === '/control/revive' ? revive : kill)(request).then(reply);

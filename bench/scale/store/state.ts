@@ -36,7 +36,12 @@ export class ClusterState {
 
   /** The longest interval between two requests to one node, or since the last. Milliseconds. */
   get longestPause(): number {
-    return Math.max(this.#longestPause, Date.now() - Math.min(...this.#lastRequestAt.values()));
+    return Math.max(this.#longestPause, Date.now() - this.stalestPollAt);
+  }
+
+  /** When the node that has waited longest last received a request, in wall milliseconds. */
+  get stalestPollAt(): number {
+    return Math.min(...this.#lastRequestAt.values());
   }
 
   get fewestPolls(): number {
