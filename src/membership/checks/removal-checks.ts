@@ -49,6 +49,8 @@ export const removalChecks = [
  * reported as dead until then.
  */
 export function isDead(target: Target, context: Context): boolean {
+  // A member that was dead may have returned under an address in another cluster.
+  if (!target.podOrdinal && target.decommission !== 'open') return false;
   const goneChecks = [outOfRange, specObserved, podGone, notHibernating, notOutlived, notHeard];
   if (goneChecks.some((check) => check(target, context))) return false;
   // A new operator process or an outage restarts the delay, but only a sign of life withdraws what the status shows.

@@ -50,3 +50,16 @@ test.each<[string, (world: Cluster) => Cluster]>([
 ])('a member with an external address keeps its name while %s', (_, change) => {
   expect(nameOfLast(change(withMemberAt('.peers', 'arc-3.eu.example.com:2380')))).toBe('arc-3');
 });
+
+test('a dead member that moves to an external address is no longer reported as dead', () => {
+  const world = withMemberAt('.us.example.com', 'arc-3.us.example.com:2380').spec({ removal: { mode: 'Observe' } });
+  const row = () => world.reconcile().status.members?.find(({ id }) => id === 'arc-3');
+  world.polledFor(61_000);
+  expect(row()).toMatchObject({ reason: 'ObserveOnly' });
+
+  const facts = world.member('arc-3', 'Voter', 'arc-3.eu.example.com:2380').observe();
+  const [first] = withoutExternal(facts.readings, facts, world.settings());
+  world.configuration = first?.result.kind === 'view' ? [...first.result.view.configuration] : [];
+  expect(row()).toMatchObject({ reason: 'Unmanaged' });
+  expect(row()?.dead).toBeUndefined();
+});
