@@ -1,3 +1,4 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { sh } from '../../api/shell.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
@@ -56,10 +57,11 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const scaling = replicas === undefined ? undefined : { statefulSet: named[0], replicas };
   session.terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags, scaling });
-  const found = reportFromPods(inspection);
+  const { members, ...managed } = await managedBy(session, [...inspection.snapshot.sets.keys()]);
+  const found = reportFromPods(inspection, ['status'], members);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
-    await withWaiting(session.api, { ...found, ...(await managedBy(session, found)) }),
+    await withWaiting(session.api, { ...found, ...managed }),
     deleting,
     inspection.snapshot.pods,
   );
@@ -69,14 +71,18 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
 /** The verdict comes from the pods, so a RaftCluster that cannot be read is only left out. */
 async function managedBy(
   { api, namespace }: Session,
-  { statefulSets: sets }: Report,
-): Promise<Pick<Report, 'operation' | 'deletionGuard'>> {
+  sets: readonly string[],
+): Promise<Pick<Report, 'operation' | 'deletionGuard'> & Pick<RaftClusterStatus, 'members'>> {
   try {
     const object = (await raftClustersNear(api, namespace, sets)).find((each) => managesAny(each, sets));
     const cluster = object && readRaftCluster(object);
     if (!cluster) return {};
     const operation = operationOf(cluster.name, cluster.spec, cluster.status);
-    return { operation, deletionGuard: await deletionGuardOf(api, namespace, cluster) };
+    return {
+      operation,
+      members: cluster.status.members ?? [],
+      deletionGuard: await deletionGuardOf(api, namespace, cluster),
+    };
   } catch (error) {
     if (error instanceof CommandError || error instanceof KubeError) return {};
     throw error;

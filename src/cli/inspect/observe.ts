@@ -11,8 +11,11 @@ import { ObjectStore } from '../../kube/watch/object-store.ts';
 import { buildContext } from '../../membership/assess/build-context.ts';
 import { decide } from '../../membership/decide.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
+import type { Member } from '../../membership/model/evidence.ts';
+import { podOfMember } from '../../membership/model/identity.ts';
 import { exceededReplicaLimit } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
+import type { Settings } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -63,7 +66,7 @@ export async function observe(query: Query): Promise<Observed> {
   const tooLarge = exceededReplicaLimit(settings, (name) => snapshot.sets.get(name));
   if (tooLarge) throw new CommandError(tooLarge.invalid);
   const http = createTunnelClient(query.tunnels, tlsOf(query));
-  const access = adminAccess(query, http);
+  const access = adminAccess(query, http, withSignsOfLife(drivers[spec.store.type], snapshot, settings));
   const cluster = clusterOf(
     snapshot.namespace,
     scaling
@@ -95,6 +98,25 @@ export async function observe(query: Query): Promise<Observed> {
   } finally {
     await http.close();
   }
+}
+
+/** A member without a pod may run elsewhere. The operator checks that in its next poll, but the plugin has only one. */
+function withSignsOfLife(driver: StoreDriver, { pods }: Snapshot, settings: Settings): StoreDriver {
+  const hasNoPod = ({ name }: Member) => {
+    const pod = podOfMember(name, settings);
+    return pod !== undefined && !pods.has(pod);
+  };
+  return {
+    ...driver,
+    read: async (node, withLiveness, withPrimary) => {
+      const result = await driver.read(node, withLiveness, withPrimary);
+      const isWithoutRecords =
+        result.kind === 'view' && result.view.role === 'Leader' && result.view.records.size === 0;
+      return isWithoutRecords && result.view.configuration.some(hasNoPod)
+        ? driver.read(node, true, withPrimary)
+        : result;
+    },
+  };
 }
 
 /** A scan also finds stores that are not meant to use Raft, so check those that are sealed or need a token too. */
@@ -157,13 +179,17 @@ export async function withNodes<T>(
  */
 const latencyFactor = 100;
 
-function adminAccess({ spec, username, credentials, tunnels, clock }: Route, http: HttpClient): AdminAccess {
+function adminAccess(
+  { spec, username, credentials, tunnels, clock }: Route,
+  http: HttpClient,
+  driver: StoreDriver = drivers[spec.store.type],
+): AdminAccess {
   const { type } = spec.store;
   const { messaging } = profiles[type];
   const client = drivers[type].readReplicas ? withTimeout(http, parseDuration(spec.admin.requestTimeout)) : http;
   return new AdminAccess({
     store: stores[type],
-    driver: withStorageCheck(drivers[type]),
+    driver: withStorageCheck(driver),
     admin: { ...spec.admin, username: username ?? spec.admin.username },
     credentials,
     clients: { reads: client, removals: client },

@@ -6,6 +6,7 @@ import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
 import { podName } from '../../membership/model/observation.ts';
 import type { Context } from '../../membership/state/context.ts';
+import { showsContact } from '../../membership/state/signs-of-life.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
 import { replicasOf, unsupportedIn } from '../../membership/views/replicas.ts';
@@ -24,8 +25,15 @@ import { conclude, faultsIn, toleranceGainNotes } from './report.ts';
 import type { Report } from './report.ts';
 import { startAdvice, unknownPodAdvice } from './vault-setup.ts';
 
-/** The report on a store that the plugin queried itself. `retry` is the subcommand to repeat with other credentials. */
-export function reportFromPods(inspection: Inspection, retry: readonly string[] = ['status']): Report {
+/**
+ * The report on a store that the plugin queried itself. `retry` is the subcommand to repeat with other credentials. `stored`
+ * holds the members in the status of its RaftCluster, which remembers what one query cannot show.
+ */
+export function reportFromPods(
+  inspection: Inspection,
+  retry: readonly string[] = ['status'],
+  stored: readonly MemberRow[] = [],
+): Report {
   const { status, context, snapshot, discovered } = inspection;
   const [{ set, type, hints }] = discovered.group;
   const { problem } = hints;
@@ -33,10 +41,13 @@ export function reportFromPods(inspection: Inspection, retry: readonly string[] 
   const outOfScope = outOfScopeReport(inspection);
   if (outOfScope) return { ...about, ...outOfScope };
   const down = podFailures(snapshot, context.settings);
+  const elsewhere = runningElsewhere(inspection, stored);
   const members = (status.members ?? [])
     // One query cannot tell how long a problem has lasted.
     .map((row) => ({ ...row, replicaProblem: replicasOf(row.id, context.raft)?.problem }))
-    .map((row) => memberReport(row, status, snapshot, responseOf(row, inspection, down)))
+    .map((row) =>
+      memberReport(row, status, snapshot, elsewhere.has(row.id) ? 'elsewhere' : responseOf(row, inspection, down)),
+    )
     .toSorted(byName);
   const sealedPods = [...context.raft.newest].flatMap(([pod, { result }]) =>
     failureOf(result) === 'sealed' ? pod : [],
@@ -47,7 +58,7 @@ export function reportFromPods(inspection: Inspection, retry: readonly string[] 
     readFailure: readFailureOf(inspection),
   });
   const dead = members.filter(({ state }) => state === 'dead');
-  const ofPods = podCauses(inspection, members, down);
+  const ofPods = podCauses(inspection, members, down, elsewhere);
   const failures = failureNotes(withoutResponders(down, members));
   const messages = [
     ...failures.causes,
@@ -102,6 +113,26 @@ function outOfScopeReport({
   return isUnsupported ? { verdict: 'unknown', summary: 'Not supported (StoreUnsupported).', ...details } : undefined;
 }
 
+/** By ID, why each member without a pod may run all the same. */
+function runningElsewhere(
+  { context: { raft } }: Inspection,
+  stored: readonly MemberRow[],
+): ReadonlyMap<string, string> {
+  const risk = 'on a lost node or in another cluster. Do not remove it unless it is permanently gone.';
+  const causeOf = (id: string) => {
+    if (raft.views.some(({ view }) => showsContact(view.records.get(id))))
+      return `The leader still hears from the member, so it may run ${risk}`;
+    const hasOutlived = stored.some((row) => row.id === id && row.outlivedPod === true);
+    return hasOutlived ? `The member kept running after its pod was deleted, so it may return ${risk}` : undefined;
+  };
+  const causes = new Map<string, string>();
+  for (const id of raft.absentVoters) {
+    const cause = causeOf(id);
+    if (cause !== undefined) causes.set(id, cause);
+  }
+  return causes;
+}
+
 function responseOf(
   { id, statefulSet = '', ordinal = -1 }: MemberRow,
   { context: { raft } }: Inspection,
@@ -124,7 +155,8 @@ function stateCause({ context: { state, raft } }: Inspection): readonly string[]
   if (state.quorumHealthy !== 'Unknown') return [];
   const { reason, message } = state.problem;
   const isOfPod = raft.newest.values().some(({ result }) => result.kind !== 'view' && message.includes(result.message));
-  if (reason === 'LeaderUnmanaged') return ['The leader belongs to another StatefulSet. Name that one too.'];
+  if (reason === 'LeaderUnmanaged')
+    return ['The leader runs in none of these pods. If its StatefulSet is in this namespace, name that one too.'];
   return isOfPod ? [] : [message];
 }
 
@@ -173,6 +205,7 @@ function podCauses(
   inspection: Inspection,
   members: readonly MemberReport[],
   down: ReadonlyMap<string, PodFailure>,
+  elsewhere: ReadonlyMap<string, string>,
 ): readonly string[] {
   const { context, status, unreached } = inspection;
   const { raft } = context;
@@ -192,7 +225,9 @@ function podCauses(
     if (name === undefined || state === 'live' || state === 'dead' || causes.has(pod ?? name) || down.has(pod ?? ''))
       continue;
     const why = pod === undefined ? 'belongs to none of these StatefulSets' : whyNotLive(member, context);
-    if (hasUnknownPod(member)) causes.set(name, unknownPodAdvice(member, inspection));
+    const ofElsewhere = state === 'unknown' ? elsewhere.get(member.id) : undefined;
+    if (ofElsewhere !== undefined) causes.set(name, ofElsewhere);
+    else if (hasUnknownPod(member)) causes.set(name, unknownPodAdvice(member, inspection));
     else if (why !== undefined) causes.set(name, `The member ${why}.`);
   }
   return grouped(causes);

@@ -22,7 +22,7 @@ export interface MemberReport extends Placement {
    * - `not live`: it responds without following the leader, or its desired pod does not exist or does not run.
    * - `responding`: it responds, but no single leader is verified.
    * - `sealed`: it responds that it is sealed.
-   * - `unknown`: its pod exists and was not reached, or it has no known pod.
+   * - `unknown`: its pod exists and was not reached, or it has no known pod, or it may run elsewhere.
    */
   readonly state: 'live' | 'dead' | 'not live' | 'responding' | 'sealed' | 'unknown';
   /** Absent if the member did not report it. */
@@ -37,9 +37,9 @@ export interface MemberReport extends Placement {
 
 /**
  * What the pod of a member that is not live says about itself. With `view` it takes part in Raft, and with `not live` it says why
- * it does not. `down` is what Kubernetes says about that pod.
+ * it does not. `down` is what Kubernetes says about that pod. With `elsewhere` it has no pod, but was heard without one.
  */
-export type Response = 'view' | 'sealed' | 'not live' | 'down' | 'none';
+export type Response = 'view' | 'sealed' | 'not live' | 'down' | 'elsewhere' | 'none';
 
 /** With these reasons, an absent pod does not show that the member is dead. */
 const inconclusiveReasons: ReadonlySet<string> = new Set([
@@ -152,7 +152,11 @@ function stateOf(
   if (inRange(set, ordinal)) return { podStatus: 'missing', state: 'not live' };
   // A StatefulSet without pods cannot confirm its member IDs, and has no pod that could own this one either.
   const isMisread = reason === 'IdentityMismatch' && set.statusReplicas > 0;
-  return { podStatus: 'scaled away', state: inconclusiveReasons.has(reason) || isMisread ? 'unknown' : 'dead' };
+  // Only the leader knows which members run, so with a leader elsewhere any of them may be there too.
+  const mayRunElsewhere =
+    response === 'elsewhere' || (status.conditions ?? []).some((each) => each.reason === 'LeaderUnmanaged');
+  const isInconclusive = inconclusiveReasons.has(reason) || isMisread || mayRunElsewhere;
+  return { podStatus: 'scaled away', state: isInconclusive ? 'unknown' : 'dead' };
 }
 
 /** One line for each of these members whose removal or scale-down could lose data, according to the operator's data check. */
