@@ -12,6 +12,7 @@ export type AdviceTest =
   | 'keptVolume'
   | 'orderedReady'
   | 'stuckSurplus'
+  | 'movedBetweenClusters'
   | 'recoverEtcd';
 
 /** The scenarios that follow the status on real NATS, where every scenario ends by reading all data back. */
@@ -58,6 +59,11 @@ export const followed: readonly Followed[] = [
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
   { file: 'docs/guides/lost-disks.md', commands: [pvc, pod], by: 'keptVolume' },
+  {
+    file: 'docs/guides/move-between-clusters.md',
+    commands: ['kubectl delete statefulset', pvc],
+    by: 'movedBetweenClusters',
+  },
   { file: 'docs/guides/scale-down-guard.md', commands: ['kubectl delete statefulset'], by: 'grownVolumes' },
   { file: 'docs/runbooks/lost-disk.md', commands: [member, pod], by: 'lostDisk' },
   { file: 'docs/runbooks/quorum-lost.md', commands: ['kubectl delete statefulset'], by: 'orderedReady' },

@@ -6,6 +6,7 @@ export const pageTests: Readonly<Record<string, string>> = {
   'docs/guides/scale-down-nats.md': 'test/e2e/scenarios/nats-versions.ts',
   'docs/guides/old-data.md': 'test/e2e/scenarios/etcd-charts.ts',
   'docs/guides/lost-disks.md': 'test/e2e/scenarios/48-kept-volume.ts',
+  'docs/guides/move-between-clusters.md': 'test/e2e/scenarios/etcd-move.ts',
   'docs/guides/replace-member.md': 'test/e2e/replace/site.ts',
   'docs/guides/tls-and-auth.md': 'test/documents/documents.check.ts',
   'docs/installation.md': 'test/documents/documents.check.ts',

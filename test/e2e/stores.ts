@@ -85,9 +85,10 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       extended: [
         ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
         ['atRest', 'lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
-        'releasedToController',
+        ['releasedToController', 'outlivesItsPod', 'wakesInSteps'],
       ],
       full: [
+        ['movedBetweenClusters', 'quorumOutside', 'retiredSet'],
         ['soleSurvivor', 'emptyMajority', 'shortCrash', 'wrongProbe', 'largerQuota', 'separatedFollowers'],
         ['hangingVoters', 'bypassWithoutOperator', 'caWithoutOutage', 'caByCommand', 'caByAnnotation'],
         ['repairedByRestart', 'dataOnEmptyDir', 'otherDataDirectory'],

@@ -21,6 +21,8 @@ export interface EtcdSet extends EtcdStartup {
   readonly start?: number;
   /** The StatefulSet whose cluster the pods join. Default: this one. */
   readonly seedSet?: string;
+  /** The DNS zone of the pods' names. Default: that of the headless Service. */
+  readonly zone?: string;
   /** Default `parallel`. */
   readonly podManagement?: 'parallel' | 'orderedReady';
   /** `claim` (default) keeps a PVC for each ordinal. `emptyDir` is lost with the pod. */
@@ -140,7 +142,7 @@ function flags(set: EtcdSet): readonly string[] {
 }
 
 function environment(set: EtcdSet): readonly unknown[] {
-  const { name, namespace, seedSet = name, start = 0, tlsSecret } = set;
+  const { name, seedSet = name, start = 0, tlsSecret } = set;
   const size = initialSizeOf(set);
   const scheme = schemeOf(set);
   return [
@@ -151,7 +153,7 @@ function environment(set: EtcdSet): readonly unknown[] {
     { name: 'INITIAL_SIZE', value: String(size === 0 ? 0 : start + size) },
     // etcd refuses a setting that is given both as a flag and as a variable.
     ...(hasStartScript(set) ? [{ name: 'ETCD_INITIAL_CLUSTER', value: initialCluster(set) }] : []),
-    { name: 'ETCDCTL_ENDPOINTS', value: `${scheme}://${seedSet}.${namespace}.svc.cluster.local:${ETCD_PORTS.client}` },
+    { name: 'ETCDCTL_ENDPOINTS', value: `${scheme}://${zoneOf({ ...set, name: seedSet })}:${ETCD_PORTS.client}` },
     ...(tlsSecret === undefined
       ? []
       : [
@@ -180,8 +182,12 @@ function peerSchemeOf({ peerTls = false }: EtcdSet): 'http' | 'https' {
   return peerTls ? 'https' : 'http';
 }
 
-function hostOf({ name, namespace }: EtcdSet, pod: string): string {
-  return `${pod}.${name}.${namespace}.svc.cluster.local`;
+function hostOf(set: EtcdSet, pod: string): string {
+  return `${pod}.${zoneOf(set)}`;
+}
+
+function zoneOf({ name, namespace, zone }: EtcdSet): string {
+  return zone ?? `${name}.${namespace}.svc.cluster.local`;
 }
 
 function field(name: string, fieldPath: string): unknown {

@@ -43,7 +43,7 @@ export class EtcdStore extends Store {
   /** Resolves when the name of every member ID is known. */
   override async start(replicas: number): Promise<void> {
     await super.start(replicas);
-    await this.leader();
+    if (replicas > 0) await this.leader();
   }
 
   protected override manifests(size: Pick<EtcdSet, 'namespace' | 'name' | 'replicas'>): readonly Manifest[] {

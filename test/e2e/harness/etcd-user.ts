@@ -31,14 +31,19 @@ export class EtcdUser {
   /** Each command that succeeded, with its source: `status` or a page. */
   readonly #ran: { readonly source: string; readonly command: string }[] = [];
 
-  private constructor(scene: Scene, store: Store) {
+  private constructor(scene: Scene, store: Store, others: readonly Store[]) {
     this.#scene = scene;
     this.#store = store;
-    this.#writes = new AcknowledgedWrites(scene, store);
+    this.#writes = new AcknowledgedWrites(scene, {
+      get running() {
+        return [store, ...others].flatMap(({ running }) => running);
+      },
+    });
   }
 
-  static async withData(scene: Scene, store: Store): Promise<EtcdUser> {
-    const user = new EtcdUser(scene, store);
+  /** `others` are further StatefulSets of the same etcd cluster, which are written to and read back too. */
+  static async withData(scene: Scene, store: Store, ...others: readonly Store[]): Promise<EtcdUser> {
+    const user = new EtcdUser(scene, store, others);
     await user.#writes.reach(initialKeys);
     return user;
   }
@@ -104,6 +109,11 @@ export class EtcdUser {
   /** Records a script that succeeded. */
   note(script: string, source: string): void {
     this.#ran.push({ source, command: script });
+  }
+
+  /** Resolves when further writes have been acknowledged. */
+  async writesMore(): Promise<void> {
+    await this.#writes.more(20);
   }
 
   /** Resolves when every member has applied every acknowledged write. */

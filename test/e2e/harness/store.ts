@@ -123,7 +123,7 @@ export class Store {
     await waitUntil(`${replicas} Ready pods of ${this.name}`, waitOptions, async () => {
       const { metadata, status } = await this.object();
       const counts = [status?.replicas, status?.readyReplicas, status?.updatedReplicas];
-      return status?.observedGeneration === metadata.generation && counts.every((count) => count === replicas);
+      return status?.observedGeneration === metadata.generation && counts.every((count = 0) => count === replicas);
     });
   }
 

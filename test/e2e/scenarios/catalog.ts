@@ -80,13 +80,17 @@ export {
 export { alarm } from './etcd-alarm.ts';
 export { atRest } from './etcd-at-rest.ts';
 export { listFromReplicas, preStopHook, preUpgradeJob, readdingScript } from './etcd-charts.ts';
+export { outlivesItsPod, quorumOutside } from './etcd-elsewhere.ts';
 export { leftOverMember, lostDisk, lostDiskBySample, lostDiskByStatus, lostDiskFixedPeers } from './etcd-lost-disk.ts';
+export { movedBetweenClusters } from './etcd-move.ts';
 export { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from './etcd-old-data.ts';
 export { orderedReady } from './etcd-ordered-ready.ts';
 export { otherKeys } from './etcd-other-keys.ts';
 export { peerTls } from './etcd-peer-tls.ts';
 export { recoverEtcd, twinCluster } from './etcd-recovery.ts';
+export { retiredSet } from './etcd-retired-set.ts';
 export { secured } from './etcd-secured.ts';
+export { wakesInSteps } from './etcd-wake-up.ts';
 export { consumerLeaves, stayingConsumers, stayingConsumersBlock, watcherLeaves } from './nats-consumers.ts';
 export { receiverFreezes, removedWhileRunning } from './nats-late-removal.ts';
 export { plannedBlockers, plannedUnderWrites, stopsWhileCopying } from './nats-planned.ts';
