@@ -126,22 +126,29 @@ export const addVoters =
 /** Each cause with a remedy that keeps quorum. */
 function whyBlocked(guarded: GuardContext): readonly Sentence[] {
   const { desiredBudget, guard, assessments, context } = guarded;
-  const { facts, settings, raft } = context;
+  const { settings, raft } = context;
   if (!desiredBudget) return [whyClosed(guarded)];
   const missing = assessments.filter((member) => isVoter(member) && !isAvailable(member, guarded));
-  const missingWhere = (isInSpec: boolean) =>
-    missing
-      .filter(({ target }) => isDesired(target.podOrdinal, facts) === isInSpec)
-      .map(({ target }) => labelOf(target));
+  const groups = Map.groupBy(missing, (member) => whereaboutsOf(member, context));
+  const missingWhere = (where: Whereabouts) => (groups.get(where) ?? []).map(({ target }) => labelOf(target));
   const remedy = settings.automatic ? '' : ' (set spec.removal.mode to Automatic)';
   return [
-    listed('Not live or not Ready, and to be restored first', missingWhere(true)),
-    listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere(false)),
+    listed('Not live or not Ready, and to be restored first', missingWhere('desired')),
+    listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere('scaledAway')),
+    listed('Counted toward quorum, but not known to run in any pod of spec.members', missingWhere('elsewhere')),
     describeLagging(guarded),
     ...describeJoining(guarded),
     guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}: lower it, or add voters.`,
     raft.voters.length + joiningPods(guarded).length < 3 && addVoters,
   ];
+}
+
+type Whereabouts = 'desired' | 'scaledAway' | 'elsewhere';
+
+/** A voter that may run elsewhere must not be offered for removal. */
+function whereaboutsOf({ target, refusal }: Assessment, { facts }: GuardContext['context']): Whereabouts {
+  if (isDesired(target.podOrdinal, facts)) return 'desired';
+  return ['Unmanaged', 'StillAlive'].includes(refusal.reason) ? 'elsewhere' : 'scaledAway';
 }
 
 function whyClosed(guarded: GuardContext): Sentence {

@@ -22,6 +22,12 @@ test('a closed budget is described without a count of voters', () =>
     'selects 3 pods, and allows no eviction.',
   ));
 
+test('a voter that may run elsewhere is not called scaled away', () => {
+  const message = messageOf(guarded(), (world) => world.member('vm-a'));
+  expect(message).toContain('not known to run in any pod of spec.members: vm-a');
+  expect(message).not.toContain('Scaled away');
+});
+
 test('a voter that is not live is the only cause, and lifting the guard is not advised', () =>
   expect(messageOf(guarded(), (world) => world.hangs('arc-2'))).toBe(
     'True EvictionsBlocked: PodDisruptionBudget raftcluster-arc refuses to evict a live voter: it counts 2 of 3 ' +
