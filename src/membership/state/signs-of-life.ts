@@ -77,9 +77,11 @@ function contactByAge(
 ): Contact | undefined {
   const latest = respondedAt - silentFor;
   if (isPresumed || latest < absentSince + reportAge) return undefined;
+  const before = previous?.record && 'silentFor' in previous.record ? previous.record.silentFor : silentFor;
+  // The previous report has dated this contact. Dating it again would move it as the two clocks drift apart.
+  if (previous && silentFor > before && latest < previous.queriedAt - reportAge) return undefined;
   const earliest = queriedAt - silentFor - reportAge;
-  const isUpdated = previous?.record && 'silentFor' in previous.record && previous.record.silentFor !== silentFor;
-  return { latest, aliveAfter: isUpdated === true && earliest > firstAt ? earliest : undefined };
+  return { latest, aliveAfter: silentFor !== before && earliest > firstAt ? earliest : undefined };
 }
 
 /** Whether the next report of this leadership will show as much as any number of reports in between. */

@@ -47,6 +47,7 @@ describe('contact', () => {
     ['a first age', undefined, age(1000), { latest: 19_005, aliveAfter: undefined }],
     ['an age that counts from the election', age(100), age(10_100), { latest: 9905, aliveAfter: undefined }],
     ['an age that is only presumed', age(0, true), age(1000, true), undefined],
+    ['an old contact, by a clock that runs slower', age(8000), age(17_000), undefined],
     ['a contact that may predate the absence', age(8000), age(18_000), undefined],
   ])('%s', (_, older, newer, contact) => {
     const last = report([10_000, older]);
