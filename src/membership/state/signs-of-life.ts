@@ -11,7 +11,9 @@ const reportAge = 2500;
 
 /** A leader's latest record of a member, and how long that leader has been reporting. */
 export interface Report {
-  /** Another leader or term has other records, so only reports of one leadership are compared. */
+  /** The pod and member that reported. Another node has other records. */
+  readonly node: string;
+  /** Also the term. The node may have restarted between two, so only reports of one leadership show silence. */
   readonly leadership: string;
   readonly record: MemberRecord | undefined;
   readonly queriedAt: number;
@@ -24,11 +26,13 @@ export interface Report {
 
 export function reportOn(id: string, leader: PodView, last: Report | undefined): Report {
   const { podUid, view, queriedAt, respondedAt } = leader;
-  const leadership = `${podUid}/${view.memberId}/${view.term}`;
+  const node = `${podUid}/${view.memberId}`;
+  const leadership = `${node}/${view.term}`;
   const record = view.records.get(id);
   const previous = last?.leadership === leadership ? last : undefined;
   const isUnchanged = previous !== undefined && (record === undefined || stampOf(record) === stampOf(previous.record));
   return {
+    node,
     leadership,
     record,
     queriedAt,
@@ -60,10 +64,13 @@ export function contactIn(report: Report, last: Report | undefined, absentSince:
   if ('silentFor' in record) return contactByAge(record, report, previous, absentSince);
   if ('isConnected' in record && record.received === undefined)
     return record.isConnected ? { latest: respondedAt, aliveAfter: queriedAt } : undefined;
-  if (previous === undefined || stampOf(record) === stampOf(previous.record)) return undefined;
-  if ('isConnected' in record && stampOf(previous.record) === undefined) return undefined;
+  // Without pre-vote, a member's return causes an election, which the same node may win. A restart only resets a stamp.
+  const isReset = [null, '0'].some((initial) => stampOf(record) === initial);
+  const older = previous ?? (last?.node === report.node && !isReset ? last : undefined);
+  if (older === undefined || stampOf(record) === stampOf(older.record)) return undefined;
+  if ('isConnected' in record && stampOf(older.record) === undefined) return undefined;
   // A joining member is recorded before its first heartbeat, and so is every member when a log is replayed.
-  return { latest: respondedAt, aliveAfter: stampOf(record) === null ? undefined : previous.queriedAt };
+  return { latest: respondedAt, aliveAfter: stampOf(record) === null ? undefined : older.queriedAt };
 }
 
 type AgeRecord = Extract<MemberRecord, { silentFor: number }>;

@@ -55,10 +55,20 @@ describe('contact', () => {
   });
 
   test.each([
+    [stamp('a'), stamp('b'), certain],
+    [open('1'), open('2'), certain],
+    [stamp('a'), stamp(null), undefined],
+    [closed('1'), closed('0'), undefined],
+  ])('one node reports %j, and %j in its next term', (older, newer, contact) => {
+    const last = report([10_000, older, 6n]);
+    expect(contactIn(report([20_000, newer], last), last, 0)).toEqual(contact);
+  });
+
+  test.each([
     [stamp('a'), stamp('b')],
     [open('1'), open('2')],
-  ])('the records of two terms are not compared', (older, newer) => {
-    const last = report([10_000, older, 6n]);
+  ])('the records of two nodes are not compared', (older, newer) => {
+    const last = { ...report([10_000, older]), node: 'another', leadership: 'another/6' };
     expect(contactIn(report([20_000, newer], last), last, 0)).toBeUndefined();
   });
 });

@@ -99,6 +99,7 @@ function expandSilence(code: string, leader: number, hasHeartbeats: boolean): Si
     heardAt: undefined,
     aliveAfter: undefined,
     report: {
+      node: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}`,
       leadership: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}/${term}`,
       record: { lastHeard: code === timerCodes.outdated && hasHeartbeats ? outdated : current },
       queriedAt: respondedAt - 1,
