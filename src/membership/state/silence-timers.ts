@@ -20,6 +20,8 @@ export interface SilenceTimer {
   readonly heardAt: number | undefined;
   /** See `Contact.aliveAfter`. */
   readonly aliveAfter: number | undefined;
+  /** False for a leftover. */
+  readonly isMember: boolean;
   readonly report: Report;
 }
 
@@ -72,9 +74,10 @@ function afterReport(
   const contact = contactIn(report, before?.report, absentSince);
   const responds = facts.readings.some(({ result }) => result.kind === 'view' && result.view.memberId === id);
   const heardAt = responds ? report.respondedAt : (contact?.latest ?? before?.heardAt);
+  const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
   const isUnbroken = before
-    ? leavesNoGap(before.report, report, traits)
+    ? leavesNoGap(before.report, report, traits) && (before.isMember || !isMember)
     : report.queriedAt - absentSince <= longestGap && wasListed(id, facts);
   const watchedSince = isUnbroken ? (before?.since ?? absentSince) : report.respondedAt;
   return {
@@ -82,6 +85,7 @@ function afterReport(
     absentSince,
     heardAt,
     aliveAfter: contact?.aliveAfter ?? before?.aliveAfter,
+    isMember,
     report,
   };
 }

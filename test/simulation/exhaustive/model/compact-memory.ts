@@ -98,6 +98,7 @@ function expandSilence(code: string, leader: number, hasHeartbeats: boolean): Si
     absentSince,
     heardAt: undefined,
     aliveAfter: undefined,
+    isMember: true,
     report: {
       node: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}`,
       leadership: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}/${term}`,
