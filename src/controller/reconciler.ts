@@ -30,6 +30,7 @@ import type { Executor } from './execute/executor.ts';
 import type { Remover } from './execute/remover.ts';
 import type { Observer } from './observe/observer.ts';
 import { Rechecker } from './observe/rechecker.ts';
+import { verifyAbsences } from './observe/verify-absences.ts';
 import { isDue, isFullySuspended, PollSchedule } from './queue/poll-schedule.ts';
 import { Semaphore } from './queue/semaphore.ts';
 import { raiseMinSafeReplicas } from './report/min-safe-replicas.ts';
@@ -188,6 +189,8 @@ export class Reconciler {
     this.#reviewCredentials(key, observation);
     const inputs = this.#inputs(cluster);
     const decision = this.#remember(cluster, decide(observation, ...inputs));
+    if (decision.memory.outlivedPods)
+      await this.#closeBudgetOnError(cluster, verifyAbsences(this.#options, observed, inputs[0], signal));
     const { action, budgetChange } = decision;
     this.#rechecker.begin(key, observed, access, decision);
     if (!action) return this.#report(cluster, decision, signal);

@@ -13,6 +13,7 @@ import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 type RequestOutcome =
   | 'refusedStep'
   | 'learnerChange'
+  | 'outlivedPods'
   | 'leadershipTransfer'
   | 'lastEvacuation'
   | 'isWritingBudget'
