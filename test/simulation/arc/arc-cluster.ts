@@ -3,12 +3,14 @@ import type { Network } from '../engine/network.ts';
 import type { Seeded } from '../engine/seeded.ts';
 import type { StartedPod } from '../kubernetes/workload.ts';
 import { deleteFaults, viewFaults } from '../store/faults.ts';
+import type { ContactRecords } from '../store/oracle/contact-records.ts';
 import { hashicorpRaft } from '../store/raft/library.ts';
 import { type Boot, type ClusterHooks, StoreCluster, type StoreSettings } from '../store/store-cluster.ts';
 import type { Tokens } from './admin/access.ts';
+import { route } from './admin/router.ts';
 import { ArcNode } from './arc-node.ts';
 import { type Identity, identityOf } from './identity.ts';
-import { lastHeartbeat } from './peers/heartbeats.ts';
+import { heartbeatInterval, lastHeartbeat } from './peers/heartbeats.ts';
 
 export interface ArcSettings extends StoreSettings {
   readonly clusterName: string;
@@ -44,6 +46,13 @@ export class ArcCluster extends StoreCluster<ArcNode> {
   readonly secrets = [adminToken, readToken];
   readonly deleteFaults = deleteFaults;
   readonly viewFaults = viewFaults;
+  /** The admin API shows coordinator heartbeats, and nothing of Raft's. */
+  readonly records: ContactRecords = {
+    areShownBy: ({ method, path }) => route(method, path).kind === 'view',
+    areDated: false,
+    lastContact: (listener, speaker) =>
+      this.nodes.get(listener)?.registry.entries.get(speaker)?.heartbeats?.heardAt(this.now),
+  };
 
   constructor(network: Network, random: Seeded, options: Partial<ArcSettings> & ClusterHooks = {}) {
     const { log, ...settings } = options;
@@ -64,15 +73,17 @@ export class ArcCluster extends StoreCluster<ArcNode> {
     return method === 'GET';
   }
 
+  /** Raft contact that began less than a heartbeat interval ago need not have shown yet. */
   override wasHeard(listener: string, speaker: string, from: number, to: number): boolean {
-    if (super.wasHeard(listener, speaker, from, to)) return true;
+    const overRaft = (before: number): boolean => super.wasHeard(listener, speaker, from - before, to - before);
+    if (overRaft(0) && overRaft(heartbeatInterval)) return true;
     const heardAt = this.nodes.get(listener)?.registry.entries.get(speaker)?.heartbeats?.heardAt(to);
     return heardAt !== undefined && heardAt >= from && heardAt <= to;
   }
 
   override lastHeard(listener: string, speaker: string): number | undefined {
     const overRaft = super.lastHeard(listener, speaker);
-    const byHeartbeat = this.nodes.get(listener)?.registry.entries.get(speaker)?.heartbeats?.heardAt(this.now);
+    const byHeartbeat = this.records.lastContact(listener, speaker);
     return overRaft === undefined ? byHeartbeat : Math.max(overRaft, byHeartbeat ?? overRaft);
   }
 

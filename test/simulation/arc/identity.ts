@@ -20,7 +20,7 @@ export function identityOf(pod: StartedPod): Identity {
     id: pod.name,
     role,
     ip: pod.ip,
-    host: hostOf(pod.name, pod.namespace),
+    host: pod.host ?? hostOf(pod.name, pod.namespace),
     bootstraps: role === 'writer' && pod.ordinal === 0,
     isClustered: true,
   };

@@ -41,5 +41,7 @@ export interface Tap {
   readonly responded?: (exchange: Exchange, status: number, body: string) => void;
   /** The response has reached the client, whose code has not run yet. */
   readonly delivered?: (exchange: Exchange, status: number) => void;
+  /** One line of a streamed response has reached the client. */
+  readonly streamed?: (exchange: Exchange, line: string) => void;
   readonly failed?: (exchange: Exchange, code: string) => void;
 }

@@ -190,7 +190,12 @@ export class InFlightRequest {
       });
     }
     return {
-      write: (text) => sendBack(() => void (this.#isFinished || chunks.push(encoder.encode(text)))),
+      write: (text) =>
+        sendBack(() => {
+          if (this.#isFinished) return;
+          network.streamed(exchange, text);
+          chunks.push(encoder.encode(text));
+        }),
       end: () =>
         sendBack(() => {
           if (this.#isFinished) return;

@@ -76,6 +76,10 @@ export class Network {
     for (const tap of this.#taps) tap.delivered?.(exchange, status);
   }
 
+  streamed(exchange: Exchange, line: string): void {
+    for (const tap of this.#taps) tap.streamed?.(exchange, line);
+  }
+
   failed(exchange: Exchange, code: string): void {
     for (const tap of this.#taps) tap.failed?.(exchange, code);
   }

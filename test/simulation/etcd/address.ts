@@ -1,4 +1,4 @@
 /** A pod's peer address, by which the start script recognizes its member. */
-export function addressOf(pod: string): string {
-  return `${pod}.arc:2380`;
+export function addressOf(pod: string, host = `${pod}.arc`): string {
+  return `${host}:2380`;
 }

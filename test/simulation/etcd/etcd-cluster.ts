@@ -2,6 +2,7 @@ import type { Exchange } from '../engine/exchange.ts';
 import type { Network } from '../engine/network.ts';
 import type { Seeded } from '../engine/seeded.ts';
 import type { StartedPod } from '../kubernetes/workload.ts';
+import type { ContactRecords } from '../store/oracle/contact-records.ts';
 import type { Configuration } from '../store/raft/configuration.ts';
 import { bootstrapEntry } from '../store/raft/disk.ts';
 import type { Disk } from '../store/raft/disk.ts';
@@ -62,6 +63,11 @@ export class EtcdCluster extends StoreCluster<EtcdNode> {
   readonly port = 2379;
   readonly deleteFaults = deleteFaults;
   readonly viewFaults = viewFaults;
+  readonly records: ContactRecords = {
+    areShownBy: ({ path }) => path.startsWith(paths.metrics),
+    areDated: false,
+    lastContact: (listener, speaker) => this.lastHeard(listener, speaker),
+  };
   readonly ids: MemberIds;
   /** Every token that was issued. The operator must not leak any of them. */
   readonly tokens: string[] = [];

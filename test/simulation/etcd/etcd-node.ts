@@ -59,7 +59,7 @@ export class EtcdNode extends StoreNode {
     }
     this.raft = new Raft({
       id,
-      address: addressOf(pod.name),
+      address: addressOf(pod.name, pod.host),
       hostAddress: `${pod.ip}:2380`,
       disk,
       library: cluster.library,

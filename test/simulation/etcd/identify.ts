@@ -23,7 +23,7 @@ const retry = 1_000;
  */
 export function identify(cluster: EtcdCluster, pod: StartedPod, newcomer: Newcomer): void {
   const { runtime, disk, begin, exit } = newcomer;
-  const address = addressOf(pod.name);
+  const address = addressOf(pod.name, pod.host);
   const peer = [...cluster.nodes.values()].find((node) => node.canServe && !node.isStray);
   const listed = peer?.raft.configurations.latest.find((server) => server.address === address);
   // The pod has lost its data, so its old member must be removed before it can rejoin.
@@ -43,7 +43,9 @@ export function identify(cluster: EtcdCluster, pod: StartedPod, newcomer: Newcom
     disk.member = listed.id;
     return begin();
   }
-  if (peer !== undefined && cluster.settings.joins !== 'announced') announce(cluster, peer, pod);
+  // No operator adds a member for a pod of another Kubernetes cluster, so a user does.
+  if (peer !== undefined && (cluster.settings.joins !== 'announced' || pod.host !== undefined))
+    announce(cluster, peer, pod);
   runtime.after(retry, () => identify(cluster, pod, newcomer));
 }
 
@@ -51,9 +53,9 @@ function foundersOf({ settings, founding: { payload } }: EtcdCluster): Configura
   return settings.founders.length > 0 && payload.kind === 'configuration' ? payload.configuration : [];
 }
 
-function announce(cluster: EtcdCluster, peer: EtcdNode, { name }: StartedPod): void {
+function announce(cluster: EtcdCluster, peer: EtcdNode, { name, host }: StartedPod): void {
   const { leader } = peer;
   if (leader === undefined || !leader.raft.isLeader || !leader.mayAdd) return;
   const kind = cluster.settings.joins === 'voting' ? 'addVoter' : 'addNonvoter';
-  leader.raft.change({ kind, id: cluster.ids.next(name), address: addressOf(name) }, () => {});
+  leader.raft.change({ kind, id: cluster.ids.next(name), address: addressOf(name, host) }, () => {});
 }

@@ -23,6 +23,8 @@ export interface StartedPod {
    */
   readonly disk: string;
   readonly flaw?: Flaw | undefined;
+  /** The host under which its peers reach it, if that is not the DNS name of a local pod. */
+  readonly host?: string | undefined;
 }
 
 /**

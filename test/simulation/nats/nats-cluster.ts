@@ -6,6 +6,7 @@ import type { Seeded } from '../engine/seeded.ts';
 import { viewFaults } from '../store/admin/misbehaviour.ts';
 import type { DeleteFault } from '../store/faults.ts';
 import { MemberIds } from '../store/member-ids.ts';
+import type { ContactRecords } from '../store/oracle/contact-records.ts';
 import { quorumOf } from '../store/raft/configuration.ts';
 import { bootstrapEntry } from '../store/raft/disk.ts';
 import type { Entry } from '../store/raft/entry.ts';
@@ -74,6 +75,11 @@ export class NatsCluster extends StoreCluster<NatsNode> {
     'step-down-after',
   ];
   readonly viewFaults = viewFaults;
+  readonly records: ContactRecords = {
+    areShownBy: (exchange) => this.isRead(exchange),
+    areDated: true,
+    lastContact: (listener, speaker) => this.lastHeard(listener, speaker),
+  };
   readonly streams: Streams;
   readonly #ids: MemberIds;
   readonly #founding: Entry;

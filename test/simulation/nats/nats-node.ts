@@ -13,8 +13,8 @@ const stepDownTime = 200;
 /** After three missed heartbeats a partition shows, although the leader stays in office. Milliseconds. */
 export const contactLimit = 3_000;
 
-export function addressOf(pod: string): string {
-  return `${pod}.arc-headless:6222`;
+export function addressOf(pod: string, host = `${pod}.arc-headless`): string {
+  return `${host}:6222`;
 }
 
 /** One NATS server. */
@@ -36,7 +36,7 @@ export class NatsNode extends StoreNode {
     const id = pod.name;
     this.raft = new Raft({
       id,
-      address: addressOf(id),
+      address: addressOf(id, pod.host),
       hostAddress: `${pod.ip}:6222`,
       disk,
       library: cluster.library,

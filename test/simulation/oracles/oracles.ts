@@ -1,4 +1,9 @@
 import type { World } from '../world/world.ts';
+import { Delays } from './absences/delays.ts';
+import { MembersInSync } from './absences/members-in-sync.ts';
+import { Outliving } from './absences/outliving.ts';
+import { Reports } from './absences/reports.ts';
+import { Watches } from './absences/watches.ts';
 import { Admissions } from './admissions.ts';
 import type { BudgetHistory } from './budget-history.ts';
 import { Disruptions } from './disruptions.ts';
@@ -19,6 +24,7 @@ import { Writes } from './writes.ts';
 export class Oracles {
   readonly history: KubeHistory;
   readonly sends: Sends;
+  readonly outliving: Outliving;
   readonly budgets: BudgetHistory;
   readonly ownEvictions: OwnEvictions;
   /** Only with NATS. */
@@ -32,6 +38,10 @@ export class Oracles {
     this.history = new KubeHistory(world.kubernetes.objects);
     const reads = new Reads(world);
     this.sends = new Sends(world, this.history, reads, report);
+    const sources = { history: this.history, reports: new Reports(world), watches: new Watches(world) };
+    void new Delays(world, sources, report);
+    this.outliving = new Outliving(world, sources, report);
+    void new MembersInSync(world, sources, report);
     void new Steps(world, reads, report);
     void new Admissions(world, reads, report);
     void new TakenBack(world, report);

@@ -134,19 +134,22 @@ export class Sends {
       const wasDeclared = (this.#world.status.decommissioned ?? []).some((entry) => entry === member || entry === pod);
       if (!wasDeclared) this.#report('S9', `${member} is neither in a listed StatefulSet nor decommissioned`);
     }
-    if (identity === undefined) return;
+    // A local pod of the same name says nothing about a decommissioned member with an address of its own.
+    if (identity === undefined || (isDeclared && this.#world.elsewhere.hasOwnAddress(member))) return;
     if (isProtected(identity, spec) && !isDeclared) this.#report('S1', `${member} is protected`);
     if (readAt === undefined || this.#world.now - readAt > maxReadAge)
       return this.#report('S5', `the DELETE of ${member} uses a pod that was read ${ago(readAt, this.#world.now)}`);
     const { set, ordinal } = identity;
     const heard = (from: number, to: number) => node !== undefined && store.wasHeard(node.name, member, from, to);
-    const wrong = (from: number, to: number): string | undefined => {
-      if (this.#history.desired(set, ordinal, from, to)) return 'was desired';
+    // The StatefulSet is read in parallel with the pod, and may respond first.
+    const setReadAt = this.#reads.readAt(exchange, `/apis/apps/v1/namespaces/${namespace}/statefulsets/${set}`);
+    const wrong = (from: number, to: number, desiredUntil = to): string | undefined => {
+      if (this.#history.desired(set, ordinal, from, desiredUntil)) return 'was desired';
       if (this.#history.existed(pod, from, to)) return 'had a pod';
       return heard(from, to) ? `was in contact with ${node?.id}` : undefined;
     };
     this.#settled(exchange, member, identity, spec);
-    const why = wrong(readAt - before, readAt);
+    const why = wrong(readAt - before, readAt, Math.min(readAt, setReadAt ?? readAt));
     if (why !== undefined) this.#report('S1', `${member} ${why} in the 3 s before the uncached reads ended`);
     else if (wrong(readAt, this.#world.now) !== undefined) this.#world.counts.add('window of the fence hit');
   }

@@ -3,6 +3,7 @@ import type { Network } from '../engine/network.ts';
 import type { Seeded } from '../engine/seeded.ts';
 import type { StartedPod } from '../kubernetes/workload.ts';
 import type { DeleteFault, ViewFault } from './faults.ts';
+import type { ContactRecords } from './oracle/contact-records.ts';
 import { Contacts } from './oracle/contacts.ts';
 import { Ledger } from './oracle/ledger.ts';
 import type { RemovalRequest } from './oracle/removal-request.ts';
@@ -88,6 +89,7 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
   /** The faults that its nodes, or a proxy, can show on a removal and on a read. */
   abstract readonly deleteFaults: readonly DeleteFault[];
   abstract readonly viewFaults: readonly ViewFault[];
+  abstract readonly records: ContactRecords;
 
   /** Starts a node in a container that has locked its disk. */
   abstract boot(start: Boot<Node>): void;

@@ -3,6 +3,7 @@ import type { Network } from '../engine/network.ts';
 import type { Seeded } from '../engine/seeded.ts';
 import { deleteFaults, viewFaults } from '../store/admin/misbehaviour.ts';
 import { MemberIds } from '../store/member-ids.ts';
+import type { ContactRecords } from '../store/oracle/contact-records.ts';
 import { hashicorpRaft, type Library } from '../store/raft/library.ts';
 import { type Boot, type ClusterHooks, StoreCluster, type StoreSettings } from '../store/store-cluster.ts';
 import { paths } from './responses.ts';
@@ -34,6 +35,14 @@ export class VaultCluster extends StoreCluster<VaultNode> {
   readonly secrets = [token];
   readonly deleteFaults = deleteFaults;
   readonly viewFaults = viewFaults;
+  readonly records: ContactRecords = {
+    areShownBy: ({ path }) => path === paths.autopilot,
+    areDated: true,
+    lastContact: (listener, speaker) => {
+      const node = this.nodes.get(listener);
+      return node?.faults.settings.autopilotOmits === speaker ? undefined : node?.echoes.get(speaker)?.at;
+    },
+  };
   readonly ids: MemberIds;
   /** Pods that stay sealed when they start. */
   readonly sealed = new Set<string>();

@@ -24,8 +24,8 @@ export interface Echo {
 const echoInterval = 5_000;
 const joinInterval = 2_000;
 
-export function addressOf(pod: string): string {
-  return `${pod}.arc-internal:8201`;
+export function addressOf(pod: string, host = `${pod}.arc-internal`): string {
+  return `${host}:8201`;
 }
 
 /** One Vault process. Raft and request forwarding are separate connections, and either can fail alone. */
@@ -52,7 +52,7 @@ export class VaultNode extends StoreNode {
     const id = disk.member ?? '';
     this.raft = new Raft({
       id,
-      address: addressOf(pod.name),
+      address: addressOf(pod.name, pod.host),
       hostAddress: `${pod.ip}:8201`,
       disk,
       library: cluster.library,

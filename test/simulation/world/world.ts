@@ -22,6 +22,7 @@ import type { StoreCluster, StoreSettings } from '../store/store-cluster.ts';
 import type { FoundedSet, StoreKind } from '../store/store-kind.ts';
 import { StoreWorkload } from '../store/store-workload.ts';
 import { Counts } from './counts.ts';
+import { Elsewhere } from './elsewhere.ts';
 import { SimulatedOperator } from './simulated-operator.ts';
 import type { Through } from './simulated-operator.ts';
 import { logWrites } from './write-log.ts';
@@ -74,6 +75,7 @@ export class World {
   readonly network: Network;
   readonly store: StoreCluster;
   readonly kubernetes: Kubernetes;
+  readonly elsewhere: Elsewhere;
   readonly operators: SimulatedOperator[] = [];
   /** Failures that no fault excuses, such as an uncaught error in the operator. */
   readonly defects: string[] = [];
@@ -107,6 +109,7 @@ export class World {
       ...(lag.cache && { cacheLag: lag.cache }),
       ...(lag.controller && { controllerLag: lag.controller }),
     });
+    this.elsewhere = new Elsewhere(this.store, namespace);
     this.network.attach(apiServer, this.kubernetes.server);
     logWrites(this.trace, this.kubernetes.objects);
     const { users } = this.kubernetes;

@@ -37,6 +37,8 @@ export class Volumes {
   /** By pod name. Created with the first pod that needs one. */
   readonly #claims = new Map<string, Claim>();
   readonly #volumes = new Map<string, Volume & { readonly madeAt: number }>();
+  /** When the last PV of each storage was deleted. */
+  readonly #forgottenAt = new Map<string, number>();
   /** UIDs of pods whose disk is deleted with them. */
   readonly #condemned = new Set<string>();
   #isPublished = false;
@@ -104,8 +106,8 @@ export class Volumes {
   }
 
   /** Deletes the PV object. Its storage may survive. */
-  forget({ name }: Volume): void {
-    this.#volumes.delete(name);
+  forget({ name, storage }: Volume): void {
+    if (this.#volumes.delete(name)) this.#forgottenAt.set(storage, this.#objects.timeline.now);
   }
 
   /** Creates an unbound PV, as an administrator does. */
@@ -127,6 +129,11 @@ export class Volumes {
   /** Whether any PV refers to this storage. */
   holds(storage: string): boolean {
     return [...this.#volumes.values()].some((volume) => volume.storage === storage);
+  }
+
+  /** Whether any PV has referred to this storage at some moment since `from`. */
+  heldSince(storage: string, from: number): boolean {
+    return this.holds(storage) || (this.#forgottenAt.get(storage) ?? -Infinity) > from;
   }
 
   /**

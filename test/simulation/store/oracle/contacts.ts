@@ -13,6 +13,12 @@ interface Contact {
 export class Contacts {
   readonly #contacts: Contact[] = [];
   readonly #open = new Set<Session>();
+  readonly #watchers: (() => void)[] = [];
+
+  /** `watcher` is called after a session has opened or closed. */
+  onChange(watcher: () => void): void {
+    this.#watchers.push(watcher);
+  }
 
   opened(session: Session): void {
     this.#open.add(session);
@@ -27,7 +33,9 @@ export class Contacts {
         to,
         lastBeat: (by) => by,
       });
+      for (const watcher of this.#watchers) watcher();
     });
+    for (const watcher of this.#watchers) watcher();
   }
 
   /** Records intermittent contact, at the times that `lastBeat` returns. */

@@ -38,6 +38,7 @@ export class Ledger {
   readonly twins = new Set<number | undefined>();
   readonly #pages = new Map<number, Page>();
   readonly #disks: () => Iterable<Disk>;
+  readonly #watchers: (() => void)[] = [];
 
   /** `disks` returns the disks that pods currently use. */
   constructor(disks: () => Iterable<Disk>) {
@@ -63,6 +64,11 @@ export class Ledger {
     return longest;
   }
 
+  /** `watcher` is called after a configuration, or the first entry of a term, has been committed. */
+  onChange(watcher: () => void): void {
+    this.#watchers.push(watcher);
+  }
+
   led(reign: Reign): void {
     const rival = this.reigns.find(({ term, lineage, name }) => {
       return term === reign.term && lineage === reign.lineage && name !== reign.name;
@@ -83,6 +89,7 @@ export class Ledger {
       if (this.#isKept((disk) => disk.entry(known.index) === known)) this.rewritten.push(entry);
       else this.#rewrite(page, entry);
     }
+    if (known !== entry && entry.payload.kind !== 'command') for (const watcher of this.#watchers) watcher();
   }
 
   /** The store has lost its committed entries from this index on, so the new entries become the history. */
