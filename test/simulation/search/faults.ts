@@ -1,5 +1,6 @@
 import type { Seeded } from '../engine/seeded.ts';
 import type { WorldOptions } from '../world/world.ts';
+import { type Absence, absences } from './classes/absences.ts';
 import { apiServer } from './classes/api-server.ts';
 import { disruptions } from './classes/disruptions.ts';
 import { type Hazard, hazards } from './classes/hazards.ts';
@@ -38,6 +39,13 @@ export function drawDisruption(random: Seeded): Fault {
 export function drawHazard({ store: type = 'Arc' }: WorldOptions, random: Seeded): Hazard {
   return draw(
     hazards.filter((hazard) => (hazard.store ?? type) === type),
+    random,
+  );
+}
+
+export function drawAbsence({ store: type = 'Arc' }: WorldOptions, random: Seeded): Absence {
+  return draw(
+    absences.filter((absence) => (absence.store ?? type) === type),
     random,
   );
 }

@@ -7,8 +7,10 @@
 import { parseArgs } from 'node:util';
 
 import { Counts } from '../world/counts.ts';
+import { absences } from './classes/absences.ts';
 import { disruptions } from './classes/disruptions.ts';
 import { hazards } from './classes/hazards.ts';
+import { overlaps } from './classes/overlaps.ts';
 import { bypassFault } from './classes/rollouts.ts';
 import { streamFaults } from './classes/streams.ts';
 import { runSeeds, type Report } from './pool.ts';
@@ -59,7 +61,8 @@ console.log('\nwhat happened:');
 for (const [what, times] of counts.all) console.log(`  ${String(times).padStart(8)}  ${what}`);
 console.log('how the seeds ended:');
 for (const [end, times] of ends.all) console.log(`  ${String(times).padStart(8)}  ${end}`);
-const never = (values.nats ? streamFaults : values.guard ? [...disruptions, ...hazards, bypassFault] : faults)
+const unguarded = [...faults, ...absences, ...overlaps];
+const never = (values.nats ? streamFaults : values.guard ? [...disruptions, ...hazards, bypassFault] : unguarded)
   .filter(({ name }) => counts.of(name) === 0)
   .map(({ name }) => name);
 if (never.length > 0) console.log(`never happened: ${never.join(', ')}`);

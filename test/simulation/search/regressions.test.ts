@@ -26,7 +26,7 @@ test.each([
 });
 
 test('a voter that was scaled away from a restored quorum is removed once the user has let it be compared', async () => {
-  const { end, counts } = await runSeed(4239);
+  const { end, counts } = await runSeed(4239, { hazards: false });
   expect(counts).toContainEqual(['remedy followed: a voter is started for a comparison', 1]);
   expect(end).toBe('settled');
 });
@@ -42,7 +42,7 @@ test.each([
 });
 
 test('the suggested commands end a deadlock between a scale-down and a pod without a member', async () => {
-  const { violations, world } = await runSeed(1989);
+  const { violations, world } = await runSeed(1989, { hazards: false });
   const scaled = () => world.status.conditions?.find(({ type }) => type === 'Scaled');
   expect(violations).toEqual([]);
   expect(scaled()?.message).toContain(`kubectl scale statefulset/arc -n ${namespace} --replicas=3`);

@@ -1,7 +1,7 @@
 /**
  * `node test/simulation/search/replay.ts SEED [--whole] [--guard] [--no-hazards]` replays a seed and prints its trace.
- * A failing seed is first shrunk to the faults that matter, unless `--whole` is given. `--no-hazards` runs a guarded
- * seed without its hazard.
+ * A failing seed is first shrunk to the faults that matter, unless `--whole` is given. `--no-hazards` runs a seed
+ * without its hazard or absence.
  */
 import { parseArgs } from 'node:util';
 

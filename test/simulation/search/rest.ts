@@ -6,6 +6,7 @@ import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 import { blamesStreamsWrongly, isHeldByStreams } from './stuck-streams.ts';
 import type { Stage } from './fault.ts';
+import { decommissionOutlived } from './user/decommission-outlived.ts';
 import { startUncomparedVoter } from './user/start-uncompared.ts';
 
 /** Milliseconds allowed for recovery: a backoff of up to 5 minutes, a Lease expiry and a poll. */
@@ -14,6 +15,8 @@ const patience = 20 * 60_000;
 const firstRead = 4 * 60_000;
 /** Milliseconds until the hourly removal budget is available again. */
 const budget = 75 * 60_000;
+/** At two removals an hour, this many hours remove more members than a run has. */
+const mostHours = 5;
 
 /** Ends the fault phase: restores the spec and makes sure that an operator runs. */
 export function calm(world: World, stage: Pick<Stage, 'start'>): void {
@@ -46,15 +49,18 @@ export async function expectRest(
 }
 
 async function endOf(world: World, oracles: Oracles, isBroken: () => boolean, atLength: boolean): Promise<string> {
-  const rests = (): boolean => isBroken() || unrest(world) === undefined;
+  const rests = (): boolean => {
+    decommissionOutlived(world, oracles);
+    return isBroken() || unrest(world) === undefined;
+  };
   let isAtRest = await world.until(rests, firstRead);
   // Every pod that could return has done so, so any remaining obstacle is permanent.
   const obstacle = isAtRest || isBroken() ? undefined : excuseOf(world);
   if (obstacle !== undefined) return obstacle;
   if (!isAtRest) isAtRest = await world.until(rests, patience - firstRead);
   if (!isAtRest && (await startUncomparedVoter(world))) isAtRest = await world.until(rests, patience);
-  const isSpent = (world.status.members ?? []).some(({ reason }) => reason === 'BudgetSpent');
-  if (!isAtRest && isSpent) isAtRest = await world.until(rests, budget);
+  for (let hour = 0; hour < mostHours && !isAtRest && isSpent(world); hour++)
+    isAtRest = await world.until(rests, budget);
   if (isBroken()) return 'violated';
   const excuse = excuseOf(world);
   if (excuse !== undefined) return excuse;
@@ -70,6 +76,12 @@ async function endOf(world: World, oracles: Oracles, isBroken: () => boolean, at
   if (more.length > 0 && excuseOf(world) === undefined)
     oracles.fail('L', `${more.join(', ')} sent after the cluster had settled`);
   return isBroken() ? 'violated' : 'settled';
+}
+
+/** Whether a dead member or a planned step waits for `maxPerHour`. */
+function isSpent(world: World): boolean {
+  const isStepHeld = scaledIn(world)?.message.includes('spec.removal.maxPerHour') === true;
+  return isStepHeld || (world.status.members ?? []).some(({ reason }) => reason === 'BudgetSpent');
 }
 
 /** Reasons for which scaling waits for the user. */
@@ -166,9 +178,12 @@ function staysUnready(world: World): boolean {
     'IdentityMismatch',
     'DecommissionSpent',
   ]);
+  const isDecommissioned = (id: string): boolean =>
+    world.raftCluster?.spec.decommission.includes(world.store.shownId(id)) === true;
   return (world.status.members ?? []).some(
     ({ id, verdict, reason }) =>
-      blocked.has(reason) || (verdict === 'Blocked' && reason === 'DataAtRisk' && isHeldByStreams(world, id)),
+      (blocked.has(reason) && !(reason === 'Unmanaged' && isDecommissioned(id))) ||
+      (verdict === 'Blocked' && reason === 'DataAtRisk' && isHeldByStreams(world, id)),
   );
 }
 

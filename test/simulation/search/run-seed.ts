@@ -11,7 +11,7 @@ import { createStreams } from './classes/streams.ts';
 import { desiredSize } from './classes/users.ts';
 import { expectDesiredSize } from './desired-size.ts';
 import { calm, expectRest } from './rest.ts';
-import { shapeOf, withHazard } from './shape.ts';
+import { shapeOf, withAbsence, withHazard } from './shape.ts';
 import type { Shape } from './shape.ts';
 import type { Stage, Fault } from './fault.ts';
 import { drawUserAction, drawDisruption, drawStreamFault, drawFault } from './faults.ts';
@@ -39,7 +39,7 @@ export interface Outcome {
 export interface SeedOptions {
   /** Injects only the faults with these numbers, for shrinking. */
   readonly only?: ReadonlySet<number>;
-  /** False: a guarded seed gets no hazard and no bypass, and keeps all its other faults. */
+  /** False: a seed gets no hazard, bypass or absence, and keeps all its other faults. */
   readonly hazards?: boolean;
 }
 
@@ -146,7 +146,7 @@ function faultOf(number: number, { events, sizes, disks, scalings, disruptions }
 function shapedWorld(seed: number, hazards: boolean) {
   const random = new Seeded(seed).fork('search');
   const usual = shapeOf(seed, random.fork('shape'));
-  const shape = hazards ? withHazard(usual, random.fork('hazard')) : usual;
+  const shape = hazards ? withAbsence(withHazard(usual, random.fork('hazard')), random.fork('absence')) : usual;
   const world = new World(shape.world);
   conditionsOf(world);
   if (seed < 0) world.kubernetes.rolloutPolicy.install();

@@ -1,7 +1,7 @@
 import type { Seeded } from '../engine/seeded.ts';
 import type { SetOptions, WorldOptions } from '../world/world.ts';
-import type { Hazard } from './classes/hazards.ts';
-import { drawHazard } from './faults.ts';
+import type { Fault } from './fault.ts';
+import { drawAbsence, drawHazard } from './faults.ts';
 
 /** The initial state of a run, and how many faults it gets. */
 export interface Shape {
@@ -23,8 +23,8 @@ export interface Shape {
   readonly disruptions: number;
   /** The number of stream faults. */
   readonly streams: number;
-  /** A situation in which stopping a pod does harm. */
-  readonly hazard?: Hazard;
+  /** A situation in which stopping a pod, or removing a member, does harm. */
+  readonly hazard?: Fault;
 }
 
 /** Seeds from this one on use NATS, so that the others keep their history. */
@@ -66,6 +66,33 @@ export function withHazard(shape: Shape, random: Seeded): Shape {
     disks: some(shape.disks),
     scalings: some(shape.scalings),
     disruptions: some(shape.disruptions),
+  };
+}
+
+/**
+ * A quarter of the seeds without the guard get a member that is absent but not dead. They last several delays, and have
+ * fewer other faults. The store's pods do not leave it when they stop.
+ */
+export function withAbsence(shape: Shape, random: Seeded): Shape {
+  if (shape.disruptions > 0 || random.chance(0.75)) return shape;
+  const { world } = shape;
+  const absence = drawAbsence(world, random);
+  const delay = random.pick([10, 20, 20, 30, 45]);
+  const operators = random.pick([1, 2, 2]);
+  const removal = { ...world.spec?.removal, delay: `${delay}s`, maxPerHour: random.chance(0.1) ? 2 : 16 };
+  const usual = { ...world, spec: { ...world.spec, removal }, settings: { ...world.settings, leaves: false } };
+  const some = (count: number): number => (random.chance(0.4) ? Math.min(count, 3) : 0);
+  return {
+    ...shape,
+    world: absence.prepare?.(usual) ?? usual,
+    hazard: absence,
+    operators,
+    elects: operators > 1,
+    faultDuration: 50_000 + random.between(3, 5) * delay * 1000,
+    events: some(shape.events),
+    sizes: some(shape.sizes),
+    disks: some(shape.disks),
+    scalings: some(shape.scalings),
   };
 }
 
