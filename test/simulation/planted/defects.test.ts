@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import { describe, expect, test } from '@jest/globals';
 
+import { absenceScenarios } from '../scenarios/absences/all.ts';
 import { scenarios } from '../scenarios/all.ts';
 import { disruptionScenarios } from '../scenarios/disruptions/all.ts';
 import { etcdScenarios } from '../scenarios/etcd/all.ts';
@@ -25,7 +26,14 @@ describe('a planted defect', () => {
   });
 
   test('names a scenario that exists', () => {
-    const all = [...scenarios, ...etcdScenarios, ...vaultScenarios, ...disruptionScenarios, ...natsScenarios];
+    const all = [
+      ...scenarios,
+      ...etcdScenarios,
+      ...vaultScenarios,
+      ...disruptionScenarios,
+      ...natsScenarios,
+      ...absenceScenarios,
+    ];
     const numbers = new Set(all.map(({ number }) => number));
     expect(defects.flatMap(({ likely }) => likely ?? []).filter((likely) => !numbers.has(likely))).toEqual([]);
   });

@@ -5,6 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { StoreType } from '../world/world.ts';
+import { absenceScenarios } from './absences/all.ts';
 import { scenarios } from './all.ts';
 import { disruptionScenarios } from './disruptions/all.ts';
 import { etcdScenarios } from './etcd/all.ts';
@@ -19,9 +20,14 @@ const stores = (['Arc', 'Etcd', 'Vault', 'Nats'] as const).filter((store) => (on
 /** The number of trace lines to print before a failure. */
 const contextLines = Number(process.env['LINES'] ?? 60);
 
-const chosen = [...scenarios, ...etcdScenarios, ...vaultScenarios, ...disruptionScenarios, ...natsScenarios].filter(
-  isSelected,
-);
+const chosen = [
+  ...scenarios,
+  ...etcdScenarios,
+  ...vaultScenarios,
+  ...disruptionScenarios,
+  ...natsScenarios,
+  ...absenceScenarios,
+].filter(isSelected);
 let passed = 0;
 let failed = 0;
 for (const [index, scenario] of chosen.entries()) {

@@ -13,6 +13,7 @@ import { absenceTimerDefects } from './absence-timers.ts';
 import { rolloutDefects } from './rollouts.ts';
 import { scalingDefects } from './scaling.ts';
 import { streamDefects } from './streams.ts';
+import { unbrokenDelayDefects } from './unbroken-delay.ts';
 import { vaultDefects } from './vault.ts';
 import { viewDefects } from './views.ts';
 import { memberFirstDefects } from './member-first.ts';
@@ -21,6 +22,7 @@ import { memberFirstDefects } from './member-first.ts';
 export const defects: readonly Defect[] = [
   ...removalChecks,
   ...absenceTimerDefects,
+  ...unbrokenDelayDefects,
   ...etcdDefects,
   ...vaultDefects,
   ...streamDefects,

@@ -4,5 +4,5 @@ import { guards } from './guards.ts';
 import { plannedSteps } from './planned-steps.ts';
 import { returns } from './returns.ts';
 
-/** Streams and their evacuation. No other scenario runs on NATS. */
+/** Streams and their evacuation. */
 export const natsScenarios: readonly Scenario[] = [...deadServers, ...plannedSteps, ...returns, ...guards];

@@ -1,0 +1,173 @@
+import type { StoreNode } from '../../store/store-node.ts';
+import { cluster, namespace } from '../../world/world.ts';
+import { type Scenario, scenario } from '../scenario.ts';
+import { ids, type Stage } from '../stage.ts';
+
+/** `spec.removal.delay` in milliseconds. It leaves room for a break in the middle. */
+const delay = 60_000;
+const spec = { removal: { delay: '60s' } };
+const sets = [{ name: 'arc', replicas: 5, parallel: true }];
+
+function wakeUp(number: string, resting: number): Scenario {
+  const title = `a store of 5 rests at ${resting}, and wakes with 3 and then 5 pods`;
+  return scenario(number, title, { sets, spec }, async (stage) => {
+    await stage.healthy();
+    stage.store.ungraceful();
+    stage.scale(resting);
+    await stage.pass(2 * delay);
+    stage.scale(3);
+    await stage.until('a leader is elected', () => stage.store.leader !== undefined);
+    await stage.pass(delay / 2);
+    await stage.verdict('arc-4', 'Waiting', 'Settling');
+    stage.scale(5);
+    await stage.settled({ voters: ids(5) });
+    stage.expectDeletes([]);
+  });
+}
+
+const decommissioned = scenario('65b', 'a decommissioned member is heard during the delay', { spec }, async (stage) => {
+  const node = await scaleAwayFrozen(stage);
+  stage.users.decommission(cluster, [stage.world.store.shownId('arc-4')]);
+  await stage.pass(delay / 2);
+  await heardBriefly(stage, node);
+  await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+});
+
+const lostDisk = scenario(
+  '65c',
+  'a member whose volume is lost is heard during the delay',
+  { store: 'Etcd', replicas: 3, spec: { removal: { ...spec.removal, lostDisks: 'Remove' } } },
+  async (stage) => {
+    await stage.healthy();
+    const node = stage.store.node('arc-1');
+    node.isolate(true);
+    stage.world.kubernetes.volumes.discard(namespace, 'arc-1');
+    stage.pods.deleteByForce('arc-1', Infinity);
+    await stage.verdict('arc-1', 'Waiting', 'Settling', /Volume was lost/);
+    await stage.pass(delay / 2);
+    await heardBriefly(stage, node);
+    await removedAfterWholeDelay(stage, 'arc-1', ['arc-0', 'arc-1~2', 'arc-2']);
+  },
+);
+
+const quorumLost = scenario(
+  '65d',
+  'quorum is lost for a few seconds during the delay',
+  { sets, spec },
+  async (stage) => {
+    await stage.healthy();
+    stage.store.ungraceful();
+    stage.scale(4);
+    await stage.pass(delay / 2);
+    for (const pod of ['arc-1', 'arc-2']) stage.pods.stayDown(pod);
+    await stage.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
+    for (const pod of ['arc-1', 'arc-2']) stage.pods.release(pod);
+    await stage.until('a quorum runs', () => stage.world.store.hasQuorum);
+    await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+  },
+);
+
+const unwatched = scenario(
+  '65e',
+  'a member is heard while the operator is paused, and only the former leader knows',
+  { spec },
+  async (stage) => {
+    const node = await scaleAwayFrozen(stage);
+    await stage.pass(delay / 6);
+    stage.operator.process.pause(delay * 0.6);
+    await heardBriefly(stage, node);
+    await stage.store.leadBy(stage.store.leader === 'arc-1' ? 'arc-2' : 'arc-1');
+    await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+  },
+);
+
+const beforeTakeover = scenario(
+  '65f',
+  'a member is heard just before a standby operator takes over',
+  { spec },
+  async (stage) => {
+    const node = await scaleAwayFrozen(stage, true);
+    const first = stage.operator;
+    stage.startOperator({ elects: true });
+    await stage.pass(delay / 3);
+    await heardBriefly(stage, node);
+    first.stop();
+    await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+  },
+);
+
+const addedByHand = scenario(
+  '65g',
+  'a user removes the member of an absent pod during the delay, and adds one for it again',
+  { except: 'Vault', spec },
+  async (stage) => {
+    const { store, options } = stage.world;
+    await stage.healthy();
+    const { address = '' } = store.committed.find(({ id }) => id === 'arc-4') ?? {};
+    stage.store.ungraceful();
+    stage.scale(4);
+    await stage.verdict('arc-4', 'Waiting', 'Settling');
+    await stage.pass(delay / 4);
+    store.leader?.raft.change({ kind: 'removeServer', id: 'arc-4' }, () => {});
+    // On etcd the new member has another ID, which shows the change even between two polls.
+    await stage.pass(options.store === 'Etcd' ? 200 : delay / 4);
+    if (options.store === 'Etcd') stage.store.add('arc-4');
+    else store.leader?.raft.change({ kind: 'addVoter', id: 'arc-4', address }, () => {});
+    await removedAfterWholeDelay(stage, options.store === 'Etcd' ? 'arc-4~2' : 'arc-4', ids(4));
+  },
+);
+
+const election = scenario('65h', 'the store elects another leader during the delay', { spec }, async (stage) => {
+  await stage.healthy();
+  stage.store.ungraceful();
+  stage.scale(4);
+  await stage.verdict('arc-4', 'Waiting', 'Settling');
+  await stage.pass(delay / 2);
+  await stage.store.leadBy('arc-1');
+  await stage.until('the removal of arc-4', () => stage.sent.length > 0, delay * 0.75);
+  await stage.settled({ voters: ids(4) });
+  stage.expectDeletes(['arc-4']);
+});
+
+export const unbrokenDelay: readonly Scenario[] = [
+  wakeUp('65a', 0),
+  decommissioned,
+  lostDisk,
+  quorumLost,
+  unwatched,
+  beforeTakeover,
+  addedByHand,
+  election,
+  wakeUp('65i', 2),
+];
+
+/** Scales arc-4 away, while its process survives in a frozen state. */
+async function scaleAwayFrozen(stage: Stage, elects = false): Promise<StoreNode> {
+  await stage.healthy({ operator: { elects } });
+  stage.store.ungraceful();
+  const node = stage.store.node('arc-4');
+  // Without pre-vote, a node that is cut off would raise its term and depose the leader on its return.
+  node.freeze();
+  stage.scale(4);
+  stage.pods.deleteByForce('arc-4', Infinity);
+  await stage.until('pod arc-4 stays deleted', () => stage.member('arc-4')?.reason === 'Settling');
+  return node;
+}
+
+/** The process is in contact for two heartbeats of any store, and then dies. */
+async function heardBriefly(stage: Stage, node: StoreNode): Promise<void> {
+  node.isolate(false);
+  node.thaw();
+  await stage.pass(11_000);
+  stage.expect(stage.world.store.liveVoters.includes(node.id), `the leader does not hear ${node.id}`);
+  stage.world.kubernetes.kubelets.killLingering();
+}
+
+/** The last heartbeat that a store records may be 5 s old. */
+async function removedAfterWholeDelay(stage: Stage, id: string, voters: readonly string[]): Promise<void> {
+  await stage.pass(delay - 6_000);
+  stage.expectDeletes([]);
+  await stage.until(`the removal of ${id}`, () => stage.sent.length > 0);
+  await stage.settled({ voters });
+  stage.expectDeletes([id]);
+}
