@@ -41,4 +41,40 @@ export const learnerDefects: readonly Defect[] = [
     edits: [{ file: removeLearner, find: 'now.monotonic >= until', replace: 'now.monotonic >= Infinity' }],
     likely: '47k',
   },
+  {
+    name: 'learners: aged by another process’s clock',
+    why: 'the next operator removes the learner of a pod that is just starting, which can then never join',
+    edits: [
+      {
+        file: removeLearner,
+        find: 'now.monotonic >= until',
+        replace: 'now.wall >= Date.parse(step.member.since) + startTimeout',
+      },
+    ],
+    likely: '47y',
+  },
+  {
+    name: 'learners: promoted while another voter hangs',
+    why: 'quorum is lost if the new voter fails',
+    edits: [
+      {
+        file: promoteLearner,
+        find: "['quorumAfterJoin', quorumAfterJoin],",
+        replace: '',
+      },
+    ],
+    likely: '47n',
+  },
+  {
+    name: 'learners: added for a pod that still has its old data',
+    why: 'it never starts, and etcd allows only one learner',
+    edits: [
+      {
+        file: 'src/controller/execute/scaler.ts',
+        find: '(step.oldData && (await',
+        replace: "(action.kind !== 'Scale' ? undefined : step.oldData && (await",
+      },
+    ],
+    likely: '47k',
+  },
 ];
