@@ -8,6 +8,8 @@ import type { StoreExecution } from './execution.ts';
 const requestTimeout = 3000;
 /** Milliseconds until a refused request is retried. The learner may lag, or another learner may exist. */
 const retryAfter = 5000;
+/** Milliseconds after which refusals need a user, and the longest pause between two that count as one series. */
+const [lastingAfter, longestPause] = [600_000, 60_000];
 
 const verbs = { AddLearner: 'add', PromoteLearner: 'promote' } as const;
 const loggedAs = { AddLearner: 'announcement', PromoteLearner: 'promotion' } as const;
@@ -36,13 +38,22 @@ export class LearnerManager {
       { pod, admission: loggedAs[action.kind], answer: kind },
       `Requested to ${verbs[action.kind]} learner ${pod}: ${message}`,
     );
-    if (kind !== 'refused') return;
-    const refusal = {
-      message: `The store refused the request: ${message}.`,
-      to,
-      until: this.#clock.now().monotonic + retryAfter,
-    };
-    this.#memories.update(cluster, { refusedStep: { ...refusal, isLasting: false } });
+    if (kind === 'refused') this.#refuse(cluster, to, message);
+    else if (kind === 'done') this.#memories.update(cluster, { refusedStep: undefined });
+  }
+
+  /** Each retry looks like progress, so the deadline of a wait would never report refusals that continue. */
+  #refuse(cluster: CachedCluster, to: number, message: string): void {
+    const now = this.#clock.now().monotonic;
+    const last = this.#memories.get(cluster)?.refusedStep;
+    const isRepeated = last?.to === to && now < last.until + longestPause;
+    const since = (isRepeated ? last.since : undefined) ?? now;
+    const isLasting = now - since >= lastingAfter;
+    const advice = isLasting
+      ? ` The store has done so for ${lastingAfter / 60_000} minutes. Check the log of the new pod.`
+      : '';
+    const refusal = { message: `The store refused the request: ${message}.${advice}`, to, until: now + retryAfter };
+    this.#memories.update(cluster, { refusedStep: { ...refusal, since, isLasting } });
   }
 
   /** Remembers whether the recorded request is over, or else until when it may still take effect. */

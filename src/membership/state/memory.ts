@@ -26,9 +26,9 @@ export interface Memory {
   readonly attempt: RemovalAttempt | undefined;
   /** For each removal without a response, by `startedAt`: since when its receiver has been responding or gone, or Infinity. */
   readonly receivers?: ReadonlyMap<string, number> | undefined;
-  /** Why the last scaling step was refused, its target replicas, and when it may be retried. */
+  /** Why the last scaling step was refused, its target replicas, when it may be retried, and since when the store refuses it. */
   readonly refusedStep?:
-    | { readonly message: string; readonly to: number; readonly until: number; readonly isLasting?: boolean }
+    | (RefusedRequest & { readonly to: number; readonly since?: number; readonly isLasting?: boolean })
     | undefined;
   /** The last request to add or promote a learner, and when it expires. `isOver` if it can no longer take effect. */
   readonly learnerChange?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;

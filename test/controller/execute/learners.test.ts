@@ -103,6 +103,20 @@ test('a refusal by the store is reported, and the request is retried later', asy
   expect(world.store.admitted).toHaveLength(2);
 });
 
+test.each([
+  ['block scaling after ten minutes', 30_000, 'ScalingBlocked'],
+  ['are each a first one if they are far apart', 120_000, 'ScalingWaits'],
+])('repeated refusals %s', async (_, interval, reason) => {
+  const world = adding();
+  world.store.admission = { kind: 'refused', message: 'too many learners' };
+  for (let waited = 0; waited <= 600_000; waited += interval) {
+    await world.clock.advance(interval);
+    await world.reconcile();
+    await world.reconcile();
+  }
+  expect(condition(world)?.reason).toBe(reason);
+});
+
 test('after a request without a response, no other is sent while it may still take effect', async () => {
   const world = adding();
   world.store.admission = { kind: 'unknown', message: 'no response' };
