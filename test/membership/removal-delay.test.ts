@@ -181,6 +181,15 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       expect(refusals).toMatchObject([{ message: expect.stringContaining('scale its pod away and run') }]);
     });
 
+    test('is recognised although spec.decommission changed between two reports', () => {
+      const world = justScaledDown()
+        .polledFor(61_000, heartbeat)
+        .spec({ decommission: ['arc-4'] });
+      expect(rowOf(world.after(1000))?.outlivedPod).toBeUndefined();
+      heartbeat(world.after(1000));
+      expect(rowOf(world.spec({ decommission: [] }))?.outlivedPod).toBe(true);
+    });
+
     test('is forgotten once it has left', () => {
       expect(outlived().notMember('arc-4').reconcile().memory.outlivedPods).toBeUndefined();
     });

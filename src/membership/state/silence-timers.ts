@@ -1,6 +1,7 @@
-import type { Facts, StoreTraits } from '../model/observation.ts';
+import type { Facts, PodOrdinal, StoreTraits } from '../model/observation.ts';
 import type { ClusterState } from '../views/cluster-state.ts';
 import type { PodView } from '../views/leadership.ts';
+import { ordinalKey } from './absence-timers.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
 import { longestGap } from './awake.ts';
 import type { Awake } from './awake.ts';
@@ -32,6 +33,7 @@ export type SilenceTimers = ReadonlyMap<string, SilenceTimer>;
 interface Subject {
   readonly id: string;
   readonly absenceKey: string;
+  readonly podOrdinal: PodOrdinal | undefined;
 }
 
 interface Timers {
@@ -56,12 +58,24 @@ export function continueSilenceTimers(
   const continued = new Map<string, SilenceTimer>();
   for (const subject of subjects) {
     const absentSince = timers.absenceTimers.get(subject.absenceKey)?.since;
+    if (absentSince === undefined) continue;
+    const before = inheritedTimer(subject, absentSince, timers);
     // A response that was requested before the absence began says nothing about it.
-    if (absentSince === undefined || leader.queriedAt < absentSince) continue;
-    const before = silenceTimerOf(subject, timers);
-    continued.set(subject.id, afterReport(subject.id, before, { leader, absentSince, awake }, inputs));
+    const timer =
+      leader.queriedAt < absentSince ? before : afterReport(subject.id, before, { leader, absentSince, awake }, inputs);
+    if (timer) continued.set(subject.id, timer);
   }
   return continued;
+}
+
+/** A change of `spec.decommission` begins another absence. If the pod has stayed away, what was reported still holds. */
+function inheritedTimer(subject: Subject, absentSince: number, timers: Timers): SilenceTimer | undefined {
+  const timer = timers.silenceTimers.get(subject.id);
+  if (!timer || timer.absentSince === absentSince) return timer;
+  const { podOrdinal } = subject;
+  const ofPod = podOrdinal && timers.absenceTimers.get(ordinalKey(podOrdinal.set, podOrdinal.ordinal));
+  const hasStayedAway = ofPod !== undefined && ofPod.since <= timer.absentSince;
+  return hasStayedAway ? { ...timer, absentSince, since: Math.max(timer.since, absentSince) } : undefined;
 }
 
 function afterReport(

@@ -35,6 +35,7 @@ test.each([
   ['a fixed template reaches an unready pod while a voter of another StatefulSet is down', -123],
   ['a stream that went with a deleted PVC is not charged to a later remedy', -1_000_000_098],
   ['no advice erases a pod that would return outdated', -880_091],
+  ['a change of spec.decommission does not hide that a member outlives its pod', 1840],
   ['a template that is never Ready does not spread to a pod that is cut off', -1_000_000_031],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
