@@ -134,11 +134,6 @@ export class EtcdCluster extends StoreCluster<EtcdNode> {
     return member === undefined ? undefined : { pod: this.podOf(member), member };
   }
 
-  /** A member's data, whether or not its process is running. */
-  diskOf(member: string): Disk | undefined {
-    return this.disks.find((disk) => disk.member === member);
-  }
-
   isRead({ path }: Pick<Exchange, 'path'>): boolean {
     return path === paths.list || path === paths.status;
   }

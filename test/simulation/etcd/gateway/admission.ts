@@ -31,7 +31,8 @@ export function promote(node: EtcdNode, member: string, reply: Reply): void {
   const learner = latest.find(({ id }) => id === member);
   if (learner === undefined) return reply(refusals.notFound);
   if (learner.suffrage === 'Voter') return reply(refusals.noLearner);
-  const has = node.cluster.diskOf(member)?.lastIndex ?? 0;
+  // A learner that lost its first volume has two.
+  const has = Math.max(0, ...node.cluster.disksOf(member).map(({ disk }) => disk.lastIndex));
   if (has < ready * node.raft.disk.lastIndex) return reply(refusals.notReady);
   const { id, address } = learner;
   const isVoter = (): boolean =>

@@ -107,18 +107,19 @@ export class Delays {
       .findLast(({ heardAt }) => heardAt > from);
     if (sign) return `${process} was shown that the leader heard it ${this.#ago(sign.heardAt)},`;
     const contacts = this.#store.heard(member, from, to);
-    const unwatched = contacts.findLast((contact) => this.#meetsLongGap(process, contact));
+    const unwatched = contacts.findLast((contact) => this.#meetsLongGap(wait, contact));
     if (unwatched) return `the leader heard it ${this.#ago(unwatched.to)}, while ${process} had no reports,`;
     if (contacts.length > 0) this.#world.counts.add('delay broken unobservably: the member was heard');
     return undefined;
   }
 
-  #asleep({ process, from, to }: Wait): string | undefined {
+  #asleep(wait: Wait): string | undefined {
+    const { from, to } = wait;
     const { hibernating, leaderless } = this.#store;
     const [rest] = hibernating.within(from, to).slice(-1);
     if (rest) return `the store hibernated until ${this.#ago(rest.to)},`;
     const pauses = leaderless.within(from, to);
-    const outage = pauses.findLast((pause) => this.#meetsLongGap(process, pause));
+    const outage = pauses.findLast((pause) => this.#meetsLongGap(wait, pause));
     if (outage) return `the store had no leader with a quorum until ${this.#ago(outage.to)},`;
     if (pauses.length > 0) this.#world.counts.add('delay broken for no longer than an election may take');
     return undefined;
@@ -128,11 +129,17 @@ export class Delays {
     return this.#sources.reports.to(process).filter(({ at }) => at > from && at <= to);
   }
 
-  /** Whether a part of the period lies before the first report, or in a long gap between the reports of two reigns. */
-  #meetsLongGap(process: string, { from, to }: Span): boolean {
-    return this.#sources.reports.to(process).some(({ at, reign }, index, all) => {
+  /**
+   * Whether a part of the period lies before the first report, or in a long gap between the reports of two reigns. A
+   * store is polled rarely until a pod is gone, so a gap begins no earlier.
+   */
+  #meetsLongGap({ process, member }: Wait, { from, to }: Span): boolean {
+    const { reports, watches } = this.#sources;
+    const goneSince = watches.goneSince(process, this.#world.store.podOf(member));
+    return reports.to(process).some(({ at, reign }, index, all) => {
       const { at: before = -Infinity, reign: earlier } = all[index - 1] ?? {};
-      return at > from && before < to && at - before > longestGap && reign !== earlier;
+      const began = index > 0 && goneSince <= at ? Math.max(before, goneSince) : before;
+      return at > from && before < to && at - began > longestGap && reign !== earlier;
     });
   }
 

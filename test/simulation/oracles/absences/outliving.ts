@@ -75,7 +75,10 @@ export class Outliving {
     for (const [member, { heardAt, notBefore }] of signs) {
       if (!this.#suspect(member, heardAt)) continue;
       const goneSince = Math.max(watches.goneSince(process, store.podOf(member)), this.#watchedSince);
-      const since = reports.to(process).find((first) => first.at >= goneSince && first.members.includes(member))?.at;
+      const all = reports.to(process);
+      // A member that has left and joined again counts from its return.
+      const listing = all.slice(all.findLastIndex((each) => !each.members.includes(member)) + 1);
+      const since = listing.find((first) => first.at >= goneSince)?.at;
       if (
         notBefore >= (since ?? Infinity) + this.#delay * second.longest &&
         !proofs.has(member) &&
