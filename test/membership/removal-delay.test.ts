@@ -52,9 +52,12 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       expect(timeUntilRemoved(world)).toBe(56_000);
     });
 
-    test('includes an election in its middle', () => {
-      const world = justScaledDown().polledFor(30_000).leader(undefined).polledFor(4000).leader('arc-1');
-      expect(timeUntilRemoved(world)).toBe(26_000);
+    test.each([
+      ['includes a later election that the same leader wins', 'arc-0', 26],
+      ['restarts after one that another wins', 'arc-1', 60],
+    ])('%s', (_, winner, seconds) => {
+      const world = justScaledDown().polledFor(30_000).leader(undefined).polledFor(4000).leader(winner);
+      expect(inSeconds(timeUntilRemoved(world))).toBe(seconds);
     });
 
     test('restarts after a longer time without a leader', () => {

@@ -65,13 +65,13 @@ describe('the next reconcile', () => {
     ],
     [
       'is when the silence of a member will be known',
-      () => scaledDown().polledFor(59_000).after(1000).leader('arc-1'),
+      () => scaledDown().polledFor(59_000).after(1000).leader('arc-0'),
       9_995,
     ],
     [
       'is at once if the last sample was taken slightly too early',
       () => {
-        const world = scaledDown().polledFor(59_000).after(1000).leader('arc-1');
+        const world = scaledDown().polledFor(59_000).after(1000).leader('arc-0');
         world.reconcile();
         return world.after(9_998);
       },

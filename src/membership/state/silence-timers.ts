@@ -91,7 +91,7 @@ function afterReport(
   const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
   const isUnbroken = before
-    ? leavesNoGap(before.report, report, traits) && (before.isMember || !isMember)
+    ? leavesNoGap(before, report, traits) && (before.isMember || !isMember)
     : report.queriedAt - absentSince <= longestGap && wasListed(id, facts);
   const watchedSince = isUnbroken ? (before?.since ?? absentSince) : report.respondedAt;
   return {
@@ -104,7 +104,9 @@ function afterReport(
   };
 }
 
-function leavesNoGap(last: Report, next: Report, traits: StoreTraits): boolean {
+function leavesNoGap({ report: last, absentSince }: SilenceTimer, next: Report, traits: StoreTraits): boolean {
+  // No report shows what a former leader heard last. Only an election that the scale-down itself causes is let pass.
+  if (last.node !== next.node) return next.queriedAt - absentSince <= longestGap;
   if (next.queriedAt - last.respondedAt <= longestGap) return true;
   return last.leadership === next.leadership && [last, next].every((each) => isCumulative(each, traits));
 }

@@ -99,13 +99,13 @@ export const delayRows: Cases<'notOutlived' | 'notHeard' | 'delayElapsed' | 'noH
       () => withoutHeartbeats(scaledDown()).responds('arc-0', { recordsError: 'GET /metrics failed: HTTP 503' }),
     ],
     [
-      'a new leader has no earlier timestamp to compare',
+      'a new term has no earlier timestamp to compare',
       { comparison: 'Waiting Settling', quorumRead: removed },
       () =>
         scaledDown()
           .polledFor(60_000 - 1000)
           .after(1000)
-          .leader('arc-1'),
+          .leader('arc-0'),
     ],
     [
       'the store reports no heartbeats, and no pod is known',

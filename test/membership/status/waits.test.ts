@@ -21,7 +21,7 @@ function atHourlyLimit(): Cluster {
 
 /** A dead voter and a new leader. The previous leader was frozen, and its heartbeat samples no longer count. */
 function withNewLeader(): Cluster {
-  return scaledDown().notMember('arc-3').polledFor(59_300).after(1000).leader('arc-1');
+  return scaledDown().notMember('arc-3').polledFor(59_300).after(1000).leader('arc-0');
 }
 
 function failed(): Cluster {

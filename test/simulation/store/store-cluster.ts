@@ -199,10 +199,6 @@ export abstract class StoreCluster<Node extends StoreNode = StoreNode> {
     return this.contacts.lastHeard(listener, speaker, this.now);
   }
 
-  protected get disks(): readonly Disk[] {
-    return [...this.#disks.values()];
-  }
-
   /** The data that belongs to a volume; a new name is an empty one. */
   disk(volume: string): Disk {
     const known = this.#disks.get(volume);

@@ -61,7 +61,7 @@ export function keepTimers(codes: string, remaining: ReadonlyMap<string, unknown
 
 /**
  * Expands to the operator's `Memory`. `leader` is the leader that made the reports. The store has always been awake, and
- * reports are never more than a tick apart, which allows every removal that the operator could make.
+ * reports never leave a gap, which allows every removal that the operator could make.
  */
 export function expandMemory(
   compact: CompactMemory,
@@ -100,7 +100,7 @@ function expandSilence(code: string, leader: number, hasHeartbeats: boolean): Si
     aliveAfter: undefined,
     isMember: true,
     report: {
-      node: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}`,
+      node: `${podName('uid', leader)}/${podName('arc', leader)}`,
       leadership: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}/${term}`,
       record: { lastHeard: code === timerCodes.outdated && hasHeartbeats ? outdated : current },
       queriedAt: respondedAt - 1,

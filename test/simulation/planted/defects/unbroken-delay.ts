@@ -67,11 +67,17 @@ export const unbrokenDelayDefects: readonly Defect[] = [
     edits: [
       {
         file: silenceTimers,
-        find: '  if (next.queriedAt - last.respondedAt <= longestGap) return true;\n',
-        replace: '',
+        find: 'return next.queriedAt - absentSince <= longestGap;',
+        replace: 'return false;',
       },
     ],
     likely: '65h',
+  },
+  {
+    name: 'delay: continued under another leader',
+    why: 'what the former leader heard last, and the new one first, is in no report',
+    edits: [{ file: silenceTimers, find: 'if (last.node !== next.node) return', replace: 'if (false) return' }],
+    likely: '65j',
   },
   {
     name: 'delay: a sign of life is lost with the term',

@@ -182,7 +182,7 @@ export const viewDefects: readonly Defect[] = [
         replace: 'unchangedFor(-Infinity)',
       },
     ],
-    likely: '11b',
+    likely: '65k',
   },
   {
     name: 'an address in another namespace counts as local',

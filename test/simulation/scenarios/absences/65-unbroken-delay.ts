@@ -117,17 +117,31 @@ const addedByHand = scenario(
   },
 );
 
-const election = scenario('65h', 'the store elects another leader during the delay', { spec }, async (stage) => {
+const election = scenario('65h', 'the store elects another leader early in the delay', { spec }, async (stage) => {
   await stage.healthy();
   stage.store.ungraceful();
   stage.scale(4);
   await stage.verdict('arc-4', 'Waiting', 'Settling');
-  await stage.pass(delay / 2);
+  await stage.pass(2_000);
   await stage.store.leadBy('arc-1');
-  await stage.until('the removal of arc-4', () => stage.sent.length > 0, delay * 0.75);
+  await stage.until('the removal of arc-4', () => stage.sent.length > 0, delay);
   await stage.settled({ voters: ids(4) });
   stage.expectDeletes(['arc-4']);
 });
+
+function newLeader(number: string, seconds: number): Scenario {
+  const title = `a member returns at the end of a delay of ${seconds} s, and only a new leader hears it`;
+  return scenario(number, title, { store: 'Arc', spec: { removal: { delay: `${seconds}s` } } }, async (stage) => {
+    const node = await scaleAwayFrozen(stage);
+    await stage.pass(seconds * 1000 - 8_000);
+    await stage.store.leadBy(stage.store.leader === 'arc-1' ? 'arc-2' : 'arc-1');
+    await heardBriefly(stage, node);
+    await stage.pass((seconds * 1000) / 2);
+    stage.expectDeletes([]);
+    await stage.settled({ voters: ids(4) });
+    stage.expectDeletes(['arc-4']);
+  });
+}
 
 export const unbrokenDelay: readonly Scenario[] = [
   wakeUp('65a', 0),
@@ -139,6 +153,8 @@ export const unbrokenDelay: readonly Scenario[] = [
   addedByHand,
   election,
   wakeUp('65i', 2),
+  newLeader('65j', 60),
+  newLeader('65k', 10),
 ];
 
 /** Scales arc-4 away, while its process survives in a frozen state. */
