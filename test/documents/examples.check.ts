@@ -72,6 +72,7 @@ async function onArc(): Promise<void> {
     await kubectl('get raft/arc -o jsonpath={.status.conditions[?(@.type=="MembersInSync")].status}'),
     'False',
   );
+  await examples.once(README);
   await examples.eventually(README, leader);
   assertShownRemovals();
   assert.match(await kubectl('get raft/arc -o jsonpath={.status.removals[*].result}'), /Removed.* Removed/);
