@@ -3,12 +3,7 @@ import { join } from 'node:path';
 
 import { describe, expect, test } from '@jest/globals';
 
-import { absenceScenarios } from '../scenarios/absences/all.ts';
-import { scenarios } from '../scenarios/all.ts';
-import { disruptionScenarios } from '../scenarios/disruptions/all.ts';
-import { etcdScenarios } from '../scenarios/etcd/all.ts';
-import { natsScenarios } from '../scenarios/nats/all.ts';
-import { vaultScenarios } from '../scenarios/vault/all.ts';
+import { catalog } from '../scenarios/catalog.ts';
 import { root } from './damaged-copy.ts';
 import { damage } from './defect.ts';
 import { defects } from './defects/all.ts';
@@ -26,15 +21,7 @@ describe('a planted defect', () => {
   });
 
   test('names a scenario that exists', () => {
-    const all = [
-      ...scenarios,
-      ...etcdScenarios,
-      ...vaultScenarios,
-      ...disruptionScenarios,
-      ...natsScenarios,
-      ...absenceScenarios,
-    ];
-    const numbers = new Set(all.map(({ number }) => number));
+    const numbers = new Set(catalog.map(({ number }) => number));
     expect(defects.flatMap(({ likely }) => likely ?? []).filter((likely) => !numbers.has(likely))).toEqual([]);
   });
 

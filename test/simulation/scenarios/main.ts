@@ -5,12 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { StoreType } from '../world/world.ts';
-import { absenceScenarios } from './absences/all.ts';
-import { scenarios } from './all.ts';
-import { disruptionScenarios } from './disruptions/all.ts';
-import { etcdScenarios } from './etcd/all.ts';
-import { natsScenarios } from './nats/all.ts';
-import { vaultScenarios } from './vault/all.ts';
+import { catalog } from './catalog.ts';
 import { runScenario, type Outcome } from './run-scenario.ts';
 import { isSelected, runsOn, type Scenario } from './scenario.ts';
 
@@ -20,14 +15,7 @@ const stores = (['Arc', 'Etcd', 'Vault', 'Nats'] as const).filter((store) => (on
 /** The number of trace lines to print before a failure. */
 const contextLines = Number(process.env['LINES'] ?? 60);
 
-const chosen = [
-  ...scenarios,
-  ...etcdScenarios,
-  ...vaultScenarios,
-  ...disruptionScenarios,
-  ...natsScenarios,
-  ...absenceScenarios,
-].filter(isSelected);
+const chosen = catalog.filter(isSelected);
 let passed = 0;
 let failed = 0;
 for (const [index, scenario] of chosen.entries()) {
