@@ -126,7 +126,7 @@ function replacedPods(
 /** With OrderedReady, no later pod is created until this one is Ready. */
 export function blocksCreation({ set, pod }: RolloutStep, missing: string): boolean {
   const names = desiredPodsOf(set);
-  return set.isParallel !== true && pod.ready !== true && names.indexOf(missing) > names.indexOf(pod.name);
+  return set.isParallel !== true && pod.ready !== true && names.slice(names.indexOf(pod.name)).includes(missing);
 }
 
 /** A running pod may be part of a quorum that cannot be read. Beside a stray cluster, only pods outside the real one may go. */
