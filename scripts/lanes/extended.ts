@@ -31,7 +31,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
   return withSetup(allBinaries, [
     ...(hasContainerEngine ? [image] : []),
     script('make plugin with the oldest supported npm', 'test/release/oldest-npm.check.ts'),
-    suite('mutation: every condition of the disruption guard', 'test/mutation/main.ts'),
+    suite('mutation: every condition and boundary of the disruption guard', 'test/mutation/main.ts'),
     // The core lane runs seed 1.
     { ...suite('simulation: scenarios with more seeds', 'test/simulation/scenarios/main.ts'), env: { SEED: '2,3' } },
     suite('simulation: crashes in the scenarios', 'test/simulation/crash/main.ts', '--brief', '--most=350'),

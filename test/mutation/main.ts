@@ -1,46 +1,59 @@
-/** Deletes each condition of the disruption guard in turn, and fails if its unit tests still pass. */
+/** Applies each mutation to the disruption guard in turn, and fails if its unit tests still pass. */
 import { globSync, readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
 
-import { conditionsIn, instrumented } from './conditions.ts';
 import * as jest from './collected-tests.ts';
 import type { Test } from './collected-tests.ts';
+import { instrumented } from './instrumented.ts';
+import { describeMutation, mutationsIn } from './mutations.ts';
+import type { Comparison, Mutation } from './mutations.ts';
 
 const sources = ['src/membership/plan/disruption/**/*.ts', 'src/membership/assess/seeds.ts'];
 const tests = 'test/membership/plan/disruption/**/*.test.ts';
 
 interface Mutant {
   readonly description: string;
-  readonly deletedAs: boolean;
-  /** The tests in which the condition has another value than `deletedAs`. No other test can notice its deletion. */
+  readonly mutation: Mutation;
+  /** The tests in which the mutation changes the value of its expression. No other test can notice it. */
   readonly affected: Set<Test>;
 }
 
 const mutants: Mutant[] = [];
 let running: { readonly test: Test; readonly mutant: Mutant | undefined } | undefined;
 
-function condition(id: number, value: unknown): unknown {
-  const mutant = mutants[id];
-  if (!running || !mutant || value === mutant.deletedAs) return value;
-  if (!running.mutant) mutant.affected.add(running.test);
-  return running.mutant === mutant ? mutant.deletedAs : value;
-}
+/** What the instrumented source calls. */
+const mutate = {
+  value(id: number, original: unknown): unknown {
+    const mutation = mutants[id]?.mutation;
+    return mutation && mutation.kind !== 'boundary' ? choose(id, original, mutation.deletedAs) : original;
+  },
+  predicate(id: number, original: (...values: readonly unknown[]) => unknown) {
+    return (...values: readonly unknown[]) => mutate.value(id, original(...values));
+  },
+  boundary(id: number, left: number, operator: Comparison, right: number): unknown {
+    if (left !== right) return operator.startsWith('<') ? left < right : left > right;
+    const includesEqual = operator.endsWith('=');
+    return choose(id, includesEqual, !includesEqual);
+  },
+};
 
-function predicate(id: number, original: (...values: readonly unknown[]) => unknown) {
-  return (...values: readonly unknown[]) => condition(id, original(...values));
+function choose(id: number, original: unknown, mutated: unknown): unknown {
+  const mutant = mutants[id];
+  if (!running || !mutant || original === mutated) return original;
+  if (!running.mutant) mutant.affected.add(running.test);
+  return running.mutant === mutant ? mutated : original;
 }
 
 function instrument(path: string): string {
   const source = readFileSync(path, 'utf8');
-  const conditions = conditionsIn(path, source);
-  const result = instrumented(source, conditions, mutants.length);
-  for (const { start, end, deletedAs } of conditions) {
-    const text = source.slice(start, end).replaceAll(/\s+/g, ' ');
-    const line = source.slice(0, start).split('\n').length;
+  const mutations = mutationsIn(path, source);
+  const result = instrumented(source, mutations, mutants.length);
+  for (const mutation of mutations) {
+    const line = source.slice(0, mutation.start).split('\n').length;
     mutants.push({
-      description: `${path}:${line}: \`${text}\` is always ${deletedAs}`,
-      deletedAs,
+      description: `${path}:${line}: ${describeMutation(mutation, source)}`,
+      mutation,
       affected: new Set(),
     });
   }
@@ -57,13 +70,19 @@ function passes(test: Test, mutant?: Mutant): boolean {
   }
 }
 
-/** A test that fails only because it has run before shows nothing. */
+/** The tests that have noticed a mutant, latest first. They are tried first, because they often notice its neighbours too. */
+const noticing: Test[] = [];
+
 function isNoticed(mutant: Mutant): boolean {
-  return mutant.affected.values().some((test) => !passes(test, mutant) && passes(test));
+  const candidates = new Set([...noticing.filter((test) => mutant.affected.has(test)), ...mutant.affected]);
+  // A test that fails only because it has run before shows nothing.
+  const found = candidates.values().find((test) => !passes(test, mutant) && passes(test));
+  if (found) noticing.unshift(found);
+  return found !== undefined;
 }
 
 const modules = new Map(globSync(sources).map((path) => [pathToFileURL(path).href, instrument(path)]));
-Object.assign(globalThis, { condition, predicate });
+Object.assign(globalThis, { mutate });
 registerHooks({
   resolve: (specifier, context, next) =>
     next(specifier === '@jest/globals' ? new URL('collected-tests.ts', import.meta.url).href : specifier, context),
