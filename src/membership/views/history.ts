@@ -18,6 +18,8 @@ import { volumeOf } from './volumes.ts';
  * in another pod, therefore has another history. It may be a restored backup, or a new cluster that some pods started
  * while the data is on pods that do not respond. It is accepted once no pod could hold the old history: every existing
  * or desired pod is a live member.
+ *
+ * A sole voter raises its term at every restart, so a later term does not show that it succeeds a leader whose pod still runs.
  */
 export function lostHistory(
   facts: Facts,
@@ -28,15 +30,25 @@ export function lostHistory(
   const { term, leaderPodUid = podUid } = facts.cluster.status;
   const known = BigInt(term ?? 0);
   const isOther = view.term < known || (view.term === known && podUid !== leaderPodUid);
-  if (view.term === 0n || !isOther) return undefined;
+  const predecessor =
+    raft.voters.length === 1 && podUid !== leaderPodUid ? runningPodWith(leaderPodUid, facts) : undefined;
+  if (view.term === 0n || (!isOther && predecessor === undefined)) return undefined;
   const outside = firstPodNotLive(facts, settings, raft);
   if (outside === undefined) return undefined;
   const before =
     view.term < known ? `the cluster already reached term ${known}` : 'another pod was already the leader in that term';
+  const sign = isOther ? before : `it is its own only voter, and the previous leader's pod ${predecessor} still runs`;
   const message =
-    `${viewLabel(view)} is the leader in term ${view.term}, but ${before}. Its data is outdated or from another ` +
+    `${viewLabel(view)} is the leader in term ${view.term}, but ${sign}. Its data is outdated or from another ` +
     `cluster. The operator accepts this leader once every pod is a live member, and ${outside} is not.`;
   return problem('ViewsDisagree', message);
+}
+
+/** The member of a Terminating pod may have left on shutdown, and that of a stopped one in a recovery from a minority. */
+function runningPodWith(uid: string, { pods }: Facts): string | undefined {
+  for (const [name, pod] of pods)
+    if (pod !== 'absent' && pod.uid === uid && !pod.terminating && pod.stopped === undefined) return name;
+  return undefined;
 }
 
 /** The first existing or desired pod whose member is not live. It may hold another history. */

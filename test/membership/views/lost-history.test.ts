@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { cluster, scaledDown } from '../cluster.ts';
 
 const orders = [
@@ -53,4 +53,42 @@ test('an accepted leader verifies a removal that was sent to the previous histor
   world.notMember('arc-4');
   for (const pod of ['arc-0', 'arc-1', 'arc-2']) world.responds(pod, { term: 6n, lastLogTerm: 6n });
   expect(world.after(500).reconcile().status.removals?.[0]?.result).toBe('Removed');
+});
+
+describe('a sole voter that leads a later term', () => {
+  /** arc-2 is the recorded leader. Then arc-0 leads a cluster of its own, and the others do not respond. */
+  function strayed() {
+    const world = cluster().set('arc').voters(3).leader('arc-2');
+    world.reconcile();
+    return world.notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2').leader('arc-0').after(1000);
+  }
+
+  test('is not trusted while the previous leader’s pod runs, and its term is not recorded', () => {
+    const world = strayed();
+    const { term, leaderPodUid } = world.status;
+    world.reconcile();
+    expect(world.status.conditions?.find(({ type }) => type === 'QuorumHealthy')).toMatchObject({
+      status: 'Unknown',
+      reason: 'ViewsDisagree',
+      message: expect.stringContaining("the previous leader's pod arc-2 still runs"),
+    });
+    expect(world.status).toMatchObject({ term, leaderPodUid });
+  });
+
+  test.each([
+    ['is gone', 'absent'],
+    ['is Terminating', { terminating: true }],
+    ['is stopped', { stopped: 'all' }],
+    ['was replaced', { uid: 'new' }],
+  ] as const)('is trusted once that pod %s', (_, facts) => {
+    const world = strayed().pod('arc-2', facts);
+    expect(world.reconcile().status.leader).toBe('arc-0');
+  });
+
+  test('is trusted if its pod was the previous leader', () => {
+    const world = cluster().set('arc').voters(3);
+    world.reconcile();
+    world.notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2').leader('arc-0').after(1000);
+    expect(world.reconcile().status.leader).toBe('arc-0');
+  });
 });
