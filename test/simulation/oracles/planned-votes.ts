@@ -1,5 +1,6 @@
 import { protectedOrdinals } from '../../../src/api/spec.ts';
 import type { Exchange } from '../engine/exchange.ts';
+import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 import { maxReadAge } from './reads.ts';
@@ -28,6 +29,7 @@ export class PlannedVotes {
     const vote = `${member} is removed before its pod stops`;
     counts.add('member removed before its pod');
     if (options.store !== 'Etcd') this.#report(`${vote}, although this store keeps a removed member running`);
+    if (this.#isUnstartedLearnerOfStray(exchange, member)) return counts.add('learner of a stray cluster removed');
     // Nothing can prevent a change inside the fence's window.
     if (now - this.#changedAt > maxReadAge) this.#desired(member, vote);
     const reads = this.#reads.recent(exchange);
@@ -35,6 +37,17 @@ export class PlannedVotes {
     if (reads.some(({ voters }) => voters.length > 2 || !voters.includes(member))) return;
     if (this.#world.etcd.settings.addsRemoved)
       this.#report(`${vote} from two voters, although it would be added again`);
+  }
+
+  /** The other checks read the real cluster, which does not list such a learner. A sole voter is its own quorum. */
+  #isUnstartedLearnerOfStray({ origin }: Exchange, member: string): boolean {
+    const { store, raftCluster } = this.#world;
+    const receiver = store.nodeAtOrigin(origin);
+    if (receiver?.isStray !== true || raftCluster?.spec.scaling?.addMembers !== true) return false;
+    const { latest } = receiver.raft.configurations;
+    const isLearner = latest.some(({ id, suffrage }) => id === member && suffrage !== 'Voter');
+    const isReal = store.committed.some(({ id }) => id === member);
+    return isLearner && !isReal && !store.node(member) && votersOf(latest).length === 1;
   }
 
   #desired(member: string, vote: string): void {
