@@ -1,5 +1,5 @@
 import { votersOf } from '../store/raft/configuration.ts';
-import type { World } from '../world/world.ts';
+import { namespace, type World } from '../world/world.ts';
 import { isScaledAway, stayingVoters } from './available-voters.ts';
 
 /** Whether an event at this time may still be unknown to the component that decides. */
@@ -14,6 +14,8 @@ export class VoterHistory {
   readonly #sizeAt = new Map<number, number>();
   /** Since when each state has held without interruption. */
   #since = { voter: new Map<string, number>(), desired: new Map<string, number>(), live: new Map<string, number>() };
+  /** The voters' pods that are scaled away, or were when their StatefulSet was deleted. */
+  #scaledAway: readonly string[] = [];
 
   constructor(world: World) {
     this.#world = world;
@@ -31,7 +33,8 @@ export class VoterHistory {
     this.#sizeAt.set(voters.length, now);
     const continued = (before: ReadonlyMap<string, number>, ids: readonly string[]) =>
       new Map(ids.map((id) => [id, before.get(id) ?? now]));
-    const desired = voters.filter((id) => !isScaledAway(this.#world, store.podOf(id)));
+    this.#scaledAway = voters.map((id) => store.podOf(id)).filter((pod) => this.#isScaledAway(pod));
+    const desired = voters.filter((id) => !this.#scaledAway.includes(store.podOf(id)));
     this.#since = {
       voter: continued(this.#since.voter, voters),
       desired: continued(this.#since.desired, desired),
@@ -50,5 +53,11 @@ export class VoterHistory {
 
   fewestVoters(isRecent: IsRecent): number {
     return Math.min(...[...this.#sizeAt].flatMap(([size, at]) => (isRecent(at) ? size : [])));
+  }
+
+  /** Deleting a StatefulSet does not make a pod desired again. */
+  #isScaledAway(pod: string): boolean {
+    const set = this.#world.kubernetes.objects.get('statefulsets', namespace, pod.replace(/-\d+$/, ''));
+    return set ? isScaledAway(this.#world, pod) : this.#scaledAway.includes(pod);
   }
 }
