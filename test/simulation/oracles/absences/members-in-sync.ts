@@ -23,6 +23,8 @@ export class MembersInSync {
   readonly #sources: Sources;
   readonly #report: (message: string) => void;
   readonly #polls = new Map<string, Poll>();
+  /** Whether any node but a stray has responded since the RaftCluster was created. Only those list the real members. */
+  #hasMetCluster = false;
 
   constructor(world: World, sources: Sources, report: (rule: string, message: string) => void) {
     this.#world = world;
@@ -32,7 +34,13 @@ export class MembersInSync {
       const poll = this.#polls.get(exchange.process.name);
       if (poll?.open.delete(exchange) === true) poll.activeAt = world.now;
     };
+    world.kubernetes.objects.watch('raftclusters', ({ after }) => {
+      if (!after && !world.raftCluster) this.#hasMetCluster = false;
+    });
     world.network.tap({
+      responded: ({ origin }) => {
+        this.#hasMetCluster ||= world.store.nodeAtOrigin(origin)?.isStray === false;
+      },
       sending: (exchange) => {
         if (!exchange.origin.startsWith('https:')) this.#querying(exchange);
         else if (exchange.method === 'PUT' && exchange.path.endsWith(`/raftclusters/${cluster.name}/status`))
@@ -65,7 +73,7 @@ export class MembersInSync {
       const isKnown = this.#sources.watches.scaledAwaySince(process.name, pod) < poll.beganAt;
       return isKnown && isScaledAway(this.#world, pod) && poll.members.includes(id) && this.#isManaged(id);
     });
-    if (!member) return;
+    if (!member || !this.#hasMetCluster) return;
     const { status } = JSON.parse(body) as ClusterObject;
     const condition = status?.conditions?.find(({ type }) => type === 'MembersInSync');
     if (condition?.status === 'True')
