@@ -37,6 +37,10 @@ test.each([
   ['no advice erases a pod that would return outdated', -880_091],
   ['a change of spec.decommission does not hide that a member outlives its pod', 1840],
   ['a template that is never Ready does not spread to a pod that is cut off', -1_000_000_031],
+  ['a stray that restarts into a later term is not trusted while the leader does not respond', -920_139],
+  ['a learner that never started may be removed from a stray cluster', -950_409],
+  ['a new RaftCluster that has met only strays cannot know of a scaled-away member', -930_402],
+  ['deleting a StatefulSet does not make a scaled-away voter desired', -940_036],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);
