@@ -127,6 +127,13 @@ export function stray(world: Cluster, pod: string): Cluster {
   return world.responds(pod, { clusterName: 'stray', role: 'Leader', leaderId: pod, leaderContact: 0, configuration });
 }
 
+/** Without a record of the last leader's pod, a sole voter is trusted, and only the guard can notice that it is a stray. */
+export function withoutLastLeader(world: Cluster): Cluster {
+  const { leaderPodUid: _, ...status } = world.status;
+  world.status = status;
+  return world;
+}
+
 /** A rollout that begins after this change. */
 export function after(change: Change, set: Partial<SetFacts> = {}, voters = 3): Guarded {
   const guard = rolling(voters, set);

@@ -4,7 +4,7 @@ import type { Budget } from '../../../../../src/membership/model/budget.ts';
 import { closingOnChange } from '../../../../../src/membership/plan/disruption/budget/closed-budget.ts';
 import { cluster } from '../../../cluster.ts';
 import type { Cluster } from '../../../cluster.ts';
-import { Guarded, guarded, stop, summary } from '../guarded.ts';
+import { Guarded, guarded, stop, summary, withoutLastLeader } from '../guarded.ts';
 
 describe('without verified live voters', () => {
   test('no budget is created', () => {
@@ -56,7 +56,7 @@ describe('without verified live voters', () => {
 
   test('a leader that lists a minority of the selected pods takes none out of the budget', () => {
     const guard = guarded();
-    guard.world.notMember('arc-0').notMember('arc-1').hangs('arc-0', 'arc-1').leader('arc-2');
+    withoutLastLeader(guard.world).notMember('arc-0').notMember('arc-1').hangs('arc-0', 'arc-1').leader('arc-2');
     guard.settle();
     guard.settle();
     expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
@@ -88,7 +88,7 @@ describe('without verified live voters', () => {
     const guard = guarded(3, { rollouts: true });
     const { world } = guard;
     world.set('read', { replicas: 1 }).notMember('arc-0').notMember('arc-1').notMember('arc-2');
-    world.member('read-0').leader('read-0').hangs('arc-0', 'arc-1', 'arc-2');
+    withoutLastLeader(world).member('read-0').leader('read-0').hangs('arc-0', 'arc-1', 'arc-2');
     guard.settle();
     guard.settle();
     expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { SetFacts } from '../../../../../src/membership/model/observation.ts';
 import { guardedOutdatedPods } from '../../../../../src/membership/plan/disruption/budget/outdated-pods.ts';
 import { cluster, scaledDown } from '../../../cluster.ts';
-import { failure, Guarded, guarded, rolling, updated } from '../guarded.ts';
+import { failure, Guarded, guarded, rolling, updated, withoutLastLeader } from '../guarded.ts';
 
 const spare = (spareVoters: number) => ({ disruptionGuard: { evictions: true, rollouts: true, spareVoters } });
 const held = ({ world }: Guarded) => world.status.disruptionGuard?.heldPods;
@@ -91,7 +91,10 @@ describe('the voters stay held', () => {
     ['while their StatefulSet is being deleted', (world) => world.set('arc', { deleting: true })],
     ['while one of them is not live', (world) => world.hangs('arc-2')],
     ['while none responds', (world) => world.hangs('arc-0', 'arc-1', 'arc-2')],
-    ['while a leader lists only itself', (world) => world.notMember('arc-0').notMember('arc-1').leader('arc-2')],
+    [
+      'while a leader lists only itself',
+      (world) => withoutLastLeader(world).notMember('arc-0').notMember('arc-1').leader('arc-2'),
+    ],
   ])('%s', (_, change) => {
     const guard = rolling();
     change(guard.world);

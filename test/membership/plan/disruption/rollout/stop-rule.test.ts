@@ -3,7 +3,18 @@ import { describe, expect, test } from '@jest/globals';
 import type { SetFacts } from '../../../../../src/membership/model/observation.ts';
 import type { Cluster } from '../../../cluster.ts';
 import { deletingPvc, withoutPvc } from '../../../storage.ts';
-import { after, all, evictionIn, failure, guarded, parallel, stop, stray, updated } from '../guarded.ts';
+import {
+  after,
+  all,
+  evictionIn,
+  failure,
+  guarded,
+  parallel,
+  stop,
+  stray,
+  updated,
+  withoutLastLeader,
+} from '../guarded.ts';
 import type { Change } from '../guarded.ts';
 
 const unready = (world: Cluster, ...pods: string[]) => pods.map((pod) => world.pod(pod, { ready: false }));
@@ -103,7 +114,12 @@ describe('a pod is held', () => {
     [
       'beside a stray cluster, while the real one is out of reach',
       (world) =>
-        world.notMember('arc-0').notMember('arc-1').hangs('arc-0', 'arc-1').leader('arc-2').pod('arc-2', updated(2)),
+        withoutLastLeader(world)
+          .notMember('arc-0')
+          .notMember('arc-1')
+          .hangs('arc-0', 'arc-1')
+          .leader('arc-2')
+          .pod('arc-2', updated(2)),
       /stray cluster/,
     ],
     [
