@@ -145,6 +145,11 @@ export class NodeAgent {
     this.#faults.endUngracefully(namespaceOrPod, on);
   }
 
+  /** From now on, the pods of this namespace restart with a kubelet's backoff: 10 s, doubling to five minutes. */
+  backOffAsKubelet(namespace: string): void {
+    this.#faults.backOffAsKubelet(namespace);
+  }
+
   /**
    * Cuts the node off from the API server: no Lease renewals, status updates or deletions. Its processes keep running.
    */

@@ -8,6 +8,7 @@ export class Faults {
   readonly #unschedulable = new Set<PodKey>();
   readonly #unconfirmed = new Set<PodKey>();
   readonly #ungraceful = new Set<string>();
+  readonly #slowToRestart = new Set<string>();
   #nodeLost = false;
 
   hold(key: PodKey, on: boolean): void {
@@ -24,6 +25,10 @@ export class Faults {
 
   endUngracefully(namespaceOrPod: string, on: boolean): void {
     this.#set(this.#ungraceful, namespaceOrPod, on);
+  }
+
+  backOffAsKubelet(namespace: string): void {
+    this.#slowToRestart.add(namespace);
   }
 
   loseNode(on: boolean): void {
@@ -44,7 +49,11 @@ export class Faults {
   }
 
   endsUngracefully(key: PodKey): boolean {
-    return this.#ungraceful.has(key) || this.#ungraceful.has(key.slice(0, key.indexOf('/')));
+    return this.#ungraceful.has(key) || this.#ungraceful.has(namespaceOf(key));
+  }
+
+  backsOffAsKubelet(key: PodKey): boolean {
+    return this.#slowToRestart.has(namespaceOf(key));
   }
 
   /** Resolves once the pod may start, or the signal aborts. */
@@ -71,4 +80,8 @@ export class Faults {
   async #until(holds: () => boolean, signal: AbortSignal): Promise<void> {
     while (!signal.aborted && !holds()) await once(this.#changes, 'change', { signal }).catch(() => undefined);
   }
+}
+
+function namespaceOf(key: PodKey): string {
+  return key.slice(0, key.indexOf('/'));
 }

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { rmSync } from 'node:fs';
 import type { Managed, Processes } from '../processes.ts';
+import { Backoff, BACKOFFS, type BackoffSchedule } from './backoff.ts';
 import { containerProcess, type Host } from './container-process.ts';
 import type { Faults } from './faults.ts';
 import { type Container, keyOf, type Pod, type PodKey, podRef } from './pod.ts';
@@ -10,9 +11,6 @@ import { isGone, StatusWriter } from './status-writer.ts';
 import { podFolder } from './volumes.ts';
 
 const RETRY = 250;
-/** Milliseconds before a restart. The delay doubles with each crash, and resets after the process has run for 10 s. */
-const BACKOFF = { first: 200, longest: 3_000, forgottenAfter: 10_000 };
-const CROWDED_BACKOFF = { ...BACKOFF, first: 1_500, longest: 6_000 };
 
 export interface RunnerParts {
   readonly host: Host;
@@ -115,8 +113,7 @@ export class PodRunner {
   }
 
   async #live(): Promise<void> {
-    const { first, longest, forgottenAfter } = this.#parts.isCrowded ? CROWDED_BACKOFF : BACKOFF;
-    let backoff = first;
+    const backoff = new Backoff();
     const ending = this.#ending.signal;
     for (;;) {
       await this.#parts.faults.mayStart(this.key, ending);
@@ -126,15 +123,19 @@ export class PodRunner {
       const exit = await this.#follow(started);
       const again = this.pod.spec.restartPolicy ?? 'Always';
       if (ending.aborted || again === 'Never' || (again === 'OnFailure' && exit === 0)) break;
-      backoff = performance.now() - began > forgottenAfter ? first : backoff;
-      await sleep(backoff, undefined, { signal: ending }).catch(() => undefined);
-      backoff = Math.min(backoff * 2, longest);
+      const delay = backoff.next(this.#backoffSchedule, performance.now() - began);
+      await sleep(delay, undefined, { signal: ending }).catch(() => undefined);
     }
     if (this.pod.metadata.deletionTimestamp === undefined && !this.forgotten) {
       await this.#restUntilEnding();
     }
     await this.#confirm();
     rmSync(podFolder(this.#parts.host.run, this.pod), { recursive: true, force: true });
+  }
+
+  get #backoffSchedule(): BackoffSchedule {
+    if (this.#parts.faults.backsOffAsKubelet(this.key)) return BACKOFFS.kubelet;
+    return this.#parts.isCrowded ? BACKOFFS.crowded : BACKOFFS.fast;
   }
 
   /** Waits for missing dependencies. Returns undefined if the pod terminates first. */
