@@ -59,7 +59,7 @@ async function runAll(): Promise<void> {
   const { bed, operator, signal } = cluster;
   setMaxListeners(0, signal);
   bed.addImages({ ...images, ...brokenImages(images, bed.run) });
-  const alerts = new Alerts(operator, programs.promtool, bed.run, product);
+  const alerts = new Alerts(operator.process, programs.promtool, bed.run, product);
   // A cell has half the pods of a seed, and a shorter life.
   const gate = new StartGate(bed.kube, { prompt: 3, most: 8 });
   const queue = selected.toSorted((a, b) => waitOf(b) - waitOf(a)).values();

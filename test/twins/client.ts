@@ -1,13 +1,18 @@
-import type { Outcome } from './judge.ts';
+import type { RunningPod } from '../testbed/node-agent/agent.ts';
+import type { Outcome } from './judge/judge.ts';
 import type { Site, Store } from './stores/store.ts';
 
 /** The number of latest seconds that decide whether a store is serving. */
 const RECENT = 5;
 
-/** Writes once a second to any pod that accepts it, and finally reads everything back. */
+type Pods = Pick<Site, 'namespace' | 'running'>;
+type Protocol = Pick<Store, 'collections' | 'write' | 'read'>;
+
+/** Writes once a second to any endpoint that accepts it, and finally reads everything back from every running pod. */
 export class Client {
-  readonly #site: Site;
-  readonly #store: Store;
+  readonly #site: Pods;
+  readonly #store: Protocol;
+  readonly #endpoints: () => readonly RunningPod[];
   readonly #acknowledged: { readonly collection: string; readonly id: string }[] = [];
   /** Whether the writes of each second succeeded. Undefined while they are in flight. */
   readonly #results: (boolean | undefined)[] = [];
@@ -15,9 +20,10 @@ export class Client {
   /** By collection, the UID of the pod that acknowledged the last write. */
   readonly #preferred = new Map<string, string>();
 
-  constructor(site: Site, store: Store) {
+  constructor(site: Pods, store: Protocol, endpoints: () => readonly RunningPod[]) {
     this.#site = site;
     this.#store = store;
+    this.#endpoints = endpoints;
   }
 
   get isServing(): boolean {
@@ -28,6 +34,11 @@ export class Client {
   /** Seconds since the last write that succeeded. */
   get downFor(): number {
     return this.#results.length - 1 - this.#results.lastIndexOf(true);
+  }
+
+  /** The seconds in which a write failed. */
+  get downAt(): readonly number[] {
+    return this.#results.flatMap((result, second) => (result === false ? second : []));
   }
 
   /** Does not wait for the responses, so both twins are sent the same writes at the same time. */
@@ -48,15 +59,15 @@ export class Client {
       for (const { id } of this.#acknowledged.filter((write) => write.collection === collection))
         (found.has(id) ? kept : lost).push(`${collection}/${id}`);
     }
-    return { kept, lost, isServing: this.isServing, outage: this.#results.filter((result) => !result).length };
+    return { kept, lost, isServing: this.isServing, outage: this.downAt.length };
   }
 
   async #write(collection: string, id: string): Promise<boolean> {
-    const running = this.#site.running();
-    const preferred = running.filter(({ uid }) => uid === this.#preferred.get(collection));
-    // If this write hangs, the next one tries every pod.
+    const endpoints = this.#endpoints();
+    const preferred = endpoints.filter(({ uid }) => uid === this.#preferred.get(collection));
+    // If this write hangs, the next one tries every endpoint.
     this.#preferred.delete(collection);
-    for (const pods of [preferred, running.filter((pod) => !preferred.includes(pod))]) {
+    for (const pods of [preferred, endpoints.filter((pod) => !preferred.includes(pod))]) {
       const attempts = pods.map((pod) => this.#store.write(pod, collection, id).then(() => pod.uid));
       const uid = await Promise.any(attempts).catch(() => undefined);
       if (uid === undefined) continue;

@@ -10,10 +10,17 @@ export interface Condition {
   readonly message?: string;
 }
 
+interface ContainerStatus {
+  readonly restartCount: number;
+  readonly state?: { readonly waiting?: object };
+  readonly lastState?: { readonly terminated?: { readonly startedAt: string } };
+}
+
 export interface Pod extends KubeObject {
+  readonly spec?: { readonly containers: readonly { readonly image: string }[] };
   readonly status?: {
     readonly conditions?: readonly Condition[];
-    readonly containerStatuses?: readonly { readonly restartCount: number }[];
+    readonly containerStatuses?: readonly ContainerStatus[];
   };
 }
 
@@ -21,6 +28,7 @@ interface RaftCluster extends KubeObject {
   readonly status?: {
     readonly conditions?: readonly Condition[];
     readonly members?: readonly { readonly message?: string }[];
+    readonly disruptionGuard?: { readonly rollouts?: readonly { readonly bypassRisk?: string }[] };
     readonly absentees?: readonly { readonly message?: string }[];
   };
 }

@@ -1,4 +1,3 @@
-import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { kubernetesVersion } from '../e2e/harness/kubernetes-version.ts';
@@ -9,13 +8,12 @@ import { type Bed, startBed } from '../testbed/bed.ts';
 import { buildArcd } from '../testbed/build/arcd.ts';
 import { buildEtcd } from '../testbed/build/etcd.ts';
 import { buildNats } from '../testbed/build/nats.ts';
-import { operatorBundle } from '../testbed/build/operator-bundle.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { etcdImage } from '../testbed/etcd-cluster.ts';
 import { NATS_IMAGE } from '../testbed/nats-cluster.ts';
-import type { Managed } from '../testbed/processes.ts';
 import { brokenImages } from './broken-images.ts';
 import { type ClusterView, watchCluster } from './cluster-view.ts';
+import { Operator } from './operator.ts';
 
 const COMPONENTS = ['rbac', 'rbac-disruption', 'rbac-scaling', 'guard', 'deletion-guard'];
 
@@ -23,7 +21,7 @@ const COMPONENTS = ['rbac', 'rbac-disruption', 'rbac-scaling', 'guard', 'deletio
 export interface Cluster {
   readonly bed: Bed;
   readonly view: ClusterView;
-  readonly operator: Managed;
+  readonly operator: Operator;
   /** Of an administrator's shell, with kubectl and the plugin. */
   readonly environment: Variables;
   /** Aborts when the bed stops. */
@@ -51,25 +49,11 @@ export async function startCluster(product: string): Promise<Cluster> {
   for (const component of COMPONENTS) await install(bed, join(product, 'config', component));
   const plugin = await installPlugin(bed.run.folder('plugin'), product);
   const environment = { ...userEnvironment(bed, plugin), KUBECONFIG: bed.adminKubeconfig };
-  const operator = await startOperator(bed, product);
+  const operator = await Operator.start(bed, product);
   return { bed, view: watchCluster(bed.kube, signal), operator, environment, signal };
 }
 
 async function install(bed: Bed, folder: string): Promise<void> {
   const { code, stderr } = await bed.kubectl(['apply', '--server-side', '-k', folder]);
   if (code !== 0) throw new Error(`cannot install ${folder}: ${stderr}`);
-}
-
-async function startOperator(bed: Bed, product: string): Promise<Managed> {
-  const bundle = bed.run.file('operator.mjs');
-  copyFileSync(await operatorBundle(product), bundle);
-  const kubeconfig = await bed.operatorKubeconfig('raftcluster-system', 'raftcluster-operator');
-  const listeners = ['health', 'metrics', 'ui'].flatMap((name) => [`--${name}-address`, '127.0.0.1:0']);
-  return bed.processes.start({
-    name: 'operator',
-    file: process.execPath,
-    args: [bundle, '--kubeconfig', kubeconfig, '--leader-elect', 'false', ...listeners],
-    env: { POD_NAME: 'operator' },
-    log: bed.run.file('operator.log'),
-  });
 }

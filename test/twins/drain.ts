@@ -18,9 +18,11 @@ export class Drain {
     return this.#next() === undefined;
   }
 
+  /** These pods follow those of an earlier drain. */
   start(names: readonly string[]): void {
     const pods = this.#cluster.view.pods(this.#namespace);
-    this.#uids = names.flatMap((name) => pods.find(({ metadata }) => metadata.name === name)?.metadata.uid ?? []);
+    const uids = names.flatMap((name) => pods.find(({ metadata }) => metadata.name === name)?.metadata.uid ?? []);
+    this.#uids = [...this.#uids, ...uids];
   }
 
   async retry(): Promise<void> {

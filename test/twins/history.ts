@@ -18,6 +18,8 @@ export interface Setup {
   /** Seconds until the kubelet writes a changed Secret into running pods. */
   readonly secretDelay: number;
   readonly storage: 'pvc' | 'emptyDir' | 'emptyDirBesidePvc';
+  /** `short` restarts a container within 6 s. */
+  readonly backoff: 'kubelet' | 'short';
 }
 
 export interface EtcdOptions {
@@ -37,6 +39,8 @@ export interface NatsOptions {
   readonly name: 'nats';
   /** A stream in memory, beside the one on disk. */
   readonly memoryStream: boolean;
+  /** The ordinal of the first leader of the meta group. Default: whichever is elected. */
+  readonly leader?: number;
 }
 
 export interface ArcOptions {
@@ -75,7 +79,11 @@ export type Action =
   /** Release 0 is the one that was installed. */
   | { readonly do: 'release'; readonly release: number; readonly template: Template }
   | { readonly do: 'drain'; readonly pods: readonly string[] }
-  | { readonly do: 'scale'; readonly replicas: number };
+  | { readonly do: 'scale'; readonly replicas: number }
+  /** Commits the bypass annotation. */
+  | { readonly do: 'annotate' }
+  /** These do nothing in the plain twin. */
+  | { readonly do: 'suspend' | 'resume' | 'restartOperator' };
 
 /** `at` is in seconds. */
 export type Step = Action & { readonly at: number };
@@ -104,6 +112,13 @@ export function describeAction(action: Action): string {
       return `drain ${action.pods.join(' ')}`;
     case 'scale':
       return `scale to ${action.replicas}`;
+    case 'annotate':
+      return 'bypass annotation';
+    case 'restartOperator':
+      return 'operator restart';
+    case 'suspend':
+    case 'resume':
+      return action.do;
   }
 }
 

@@ -6,9 +6,9 @@ import { inspect, parseArgs } from 'node:util';
 
 import { seedsIn } from '../e2e/nats-search/tally.ts';
 import { type Cluster, startCluster } from './cluster.ts';
-import { drawHistory } from './draw.ts';
+import { drawHistory } from './draw/history.ts';
 import { describeHistory } from './history.ts';
-import type { Judgement, Outcome } from './judge.ts';
+import type { Judgement, Outcome } from './judge/judge.ts';
 import { runSeed } from './run-seed.ts';
 import { StartGate } from './start-gate.ts';
 import { Timeline } from './timeline.ts';
@@ -54,11 +54,13 @@ async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['v
   const history = drawHistory(seed);
   const timeline = new Timeline();
   try {
-    const { verdict, reasons, guarded, plain, commands } = await runSeed(cluster, seed, history, timeline);
+    const { verdict, reasons, guarded, plain, commands, restarts } = await runSeed(cluster, seed, history, timeline);
     console.log(`seed ${seed}: ${[`${verdict} after ${timeline.now}s`, ...reasons].join(', ')}`);
     console.log(`  ${describeHistory(history)}`);
     console.log(`  guarded: ${describeOutcome(guarded)}\n  plain:   ${describeOutcome(plain)}`);
     for (const command of commands) console.log(`  ran: ${command}`);
+    if (guarded.acceptedRisk !== undefined) console.log(`  accepted: ${guarded.acceptedRisk}`);
+    if (restarts.length > 0) console.log(`  the operator restarted at ${restarts.join('s, ')}s`);
     if (verdict === 'worse' || options.show) console.log(`${timeline.toString()}\n`);
     return verdict;
   } catch (error) {
@@ -70,8 +72,10 @@ async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['v
   }
 }
 
-function describeOutcome({ isServing, isUpdated, isReady, kept, lost, outage }: Outcome): string {
+function describeOutcome({ isServing, isUpdated, isReady, kept, lost, outage, excused, idle }: Outcome): string {
   const states = Object.entries({ serving: isServing, updated: isUpdated, Ready: isReady });
   const words = states.map(([state, holds]) => (holds ? state : `not ${state}`));
-  return `${words.join(', ')}, ${kept.length} writes kept, ${lost.length} lost, down for ${outage}s`;
+  const down = `down for ${outage}s${excused > 0 ? ` (${excused}s excused)` : ''}`;
+  const stillness = idle > 0 ? [`stood still for ${idle}s`] : [];
+  return [...words, `${kept.length} writes kept`, `${lost.length} lost`, down, ...stillness].join(', ');
 }

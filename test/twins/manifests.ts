@@ -1,3 +1,4 @@
+import { bypassKey } from '../../src/api/disruption-guard.ts';
 import type { Manifest } from '../testbed/kube-object.ts';
 import type { Container } from '../testbed/node-agent/pod.ts';
 import { imageFor } from './broken-images.ts';
@@ -45,7 +46,7 @@ function budget(metadata: Manifest['metadata']): Manifest {
 /** Applies the dimensions that all stores share. */
 function shaped(set: StatefulSet, site: Site, store: Store): Manifest {
   const { policy, strategy, minReadySeconds, storage } = site.setup;
-  const { release, template } = site.desired();
+  const { release, template, hasBypassAnnotation } = site.desired();
   const { metadata, spec: pod } = set.spec.template;
   const dataClaims = set.spec.volumeClaimTemplates ?? [];
   const otherClaims = [
@@ -72,7 +73,9 @@ function shaped(set: StatefulSet, site: Site, store: Store): Manifest {
       },
     },
   };
-  return { ...set, spec };
+  // On the pod template, the annotation would start another rollout.
+  const annotations = { ...set.metadata.annotations, ...(hasBypassAnnotation && { [bypassKey]: '1' }) };
+  return { ...set, metadata: { ...set.metadata, annotations }, spec };
 }
 
 function shapedContainer(container: Container, claims: readonly string[], site: Site, store: Store): object {

@@ -13,6 +13,12 @@ export function statusMessages(cluster: Cluster, namespace: string): readonly st
   return [...conditionsOf(cluster, namespace), ...members, ...absentees].flatMap(({ message }) => message ?? []);
 }
 
+/** The status's warning against handing a rollout to Kubernetes. */
+export function bypassRiskOf({ view }: Cluster, namespace: string): string | undefined {
+  const { rollouts = [] } = view.raftClusters(namespace)[0]?.status?.disruptionGuard ?? {};
+  return rollouts.find(({ bypassRisk }) => bypassRisk !== undefined)?.bypassRisk;
+}
+
 /** Whether the guard is active, and admission has seen the status. A new policy can take 30 s to find its parameters. */
 export async function guardEnforced(cluster: Cluster, namespace: string): Promise<boolean> {
   const guard = conditionsOf(cluster, namespace).find(({ type }) => type === 'DisruptionGuarded');

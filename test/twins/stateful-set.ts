@@ -8,7 +8,11 @@ export interface StatefulSet extends Manifest {
     readonly template: { readonly metadata: { readonly labels: object }; readonly spec: Pod['spec'] };
     readonly volumeClaimTemplates?: readonly { readonly metadata: { readonly name: string } }[];
   };
-  readonly status?: { readonly observedGeneration?: number; readonly updateRevision?: string };
+  readonly status?: {
+    readonly observedGeneration?: number;
+    readonly currentRevision?: string;
+    readonly updateRevision?: string;
+  };
 }
 
 export function isStatefulSet(manifest: Manifest): manifest is StatefulSet {

@@ -10,10 +10,10 @@ import { type Desired, desiredAfter, installed } from './desired.ts';
 import { Drain } from './drain.ts';
 import { Failures } from './failures.ts';
 import type { Action } from './history.ts';
-import type { Outcome } from './judge.ts';
 import { manifestsOf } from './manifests.ts';
 import { Pipeline } from './pipeline.ts';
 import { guardEnforced, statusMessages } from './raft-status.ts';
+import { endpointsAmong } from './service.ts';
 import { isStatefulSet } from './stateful-set.ts';
 import type { Site, Store } from './stores/store.ts';
 import type { Timeline } from './timeline.ts';
@@ -28,6 +28,8 @@ export interface Blueprint<S extends Store> {
   readonly seed: number;
   readonly setup: Site['setup'];
   readonly create: (site: Site) => S;
+  /** The client reaches only Ready pods. Default: every running pod. */
+  readonly isBehindService?: boolean;
 }
 
 /** One store in its own namespace, with every guard or with only a budget. */
@@ -50,8 +52,9 @@ export class Twin<S extends Store = Store> {
   readonly #progress = { pods: '', at: 0 };
   readonly #activity = { state: '', at: 0 };
 
-  constructor(cluster: Cluster, timeline: Timeline, { seed, setup, create }: Blueprint<S>, kind: Twin['kind']) {
-    const { bed } = cluster;
+  constructor(cluster: Cluster, timeline: Timeline, blueprint: Blueprint<S>, kind: Twin['kind']) {
+    const { seed, setup, create, isBehindService = false } = blueprint;
+    const { bed, view } = cluster;
     const namespace = `${kind}-${seed}`;
     const running = () => bed.agent.pods.filter(({ key, pid }) => key.startsWith(`${namespace}/`) && pid !== undefined);
     this.kind = kind;
@@ -64,14 +67,15 @@ export class Twin<S extends Store = Store> {
     this.site = { namespace, setup, running, hasVolumeOf, desired: () => this.#desired };
     this.store = create(this.site);
     this.#manifests = manifestsOf(this.site, this.store, kind === 'guarded');
-    this.client = new Client(this.site, this.store);
+    const endpoints = () => endpointsAmong(running(), view.pods(namespace));
+    this.client = new Client(this.site, this.store, isBehindService ? endpoints : running);
     this.#pipeline = new Pipeline(bed.kube);
     this.#failures = new Failures(bed, this.site, this.store);
     this.#drain = new Drain(cluster, namespace, (state) => timeline.track(kind, 'drain', state));
   }
 
   get isHealthy(): boolean {
-    return this.client.isServing && this.isUpdated && this.#isReady;
+    return this.client.isServing && this.isUpdated && this.isReady;
   }
 
   /** Seconds since the last step of the history, or since a pod was created or deleted. */
@@ -98,10 +102,10 @@ export class Twin<S extends Store = Store> {
     // Under OrderedReady, a store whose probe needs quorum could never form.
     const parallel = { ...this.site, setup: { ...this.site.setup, policy: 'Parallel' } } as const;
     await this.#pipeline.apply(manifestsOf(parallel, this.store, isGuarded).slice(0, -1));
-    await until('to be Ready', () => this.#isReady);
+    await until('to be Ready', () => this.isReady);
     await until('to form a cluster', () => this.store.prepare().then(() => true));
     await this.#pipeline.apply(this.#manifests);
-    await until('to be up to date', () => this.#isReady && this.isUpdated);
+    await until('to be up to date', () => this.isReady && this.isUpdated);
     if (isGuarded) await until('to be guarded', () => guardEnforced(this.#cluster, this.namespace));
   }
 
@@ -119,7 +123,6 @@ export class Twin<S extends Store = Store> {
     if (now % RETRY === 0) {
       if (this.#refusal !== undefined) await this.#apply();
       await this.#drain.retry();
-      if (this.kind === 'plain' && this.site.setup.strategy === 'OnDelete') await this.#deleteOutdated();
     }
     this.#notice();
   }
@@ -129,10 +132,6 @@ export class Twin<S extends Store = Store> {
     this.commits++;
     this.#manifests = manifestsOf(this.site, this.store, this.kind === 'guarded');
     await this.#apply();
-  }
-
-  async outcome(): Promise<Outcome> {
-    return { isUpdated: this.isUpdated, isReady: this.#isReady, ...(await this.client.finish()) };
   }
 
   /** Frees the processes and the disk. The namespace stays, because deleting it costs hundreds of requests. */
@@ -148,18 +147,18 @@ export class Twin<S extends Store = Store> {
     await rm(run.folder('claims', this.namespace), { recursive: true, force: true, maxRetries: 3 });
   }
 
-  get #workloads(): readonly Workload[] {
+  get workloads(): readonly Workload[] {
     return this.#manifests.filter(isStatefulSet).map((set) => workloadOf(set, this.#cluster.view));
   }
 
   get isUpdated(): boolean {
     // As for `kubectl rollout status`, a pod that only crash-loops does not complete a scale-up.
-    if (this.#desired.replicas > this.site.setup.replicas && !this.#isReady) return false;
-    return this.#refusal === undefined && this.#drain.isDone && this.#workloads.every((each) => each.isUpdated);
+    if (this.#desired.replicas > this.site.setup.replicas && !this.isReady) return false;
+    return this.#refusal === undefined && this.#drain.isDone && this.workloads.every((each) => each.isUpdated);
   }
 
-  get #isReady(): boolean {
-    return this.#workloads.every((each) => each.isReady);
+  get isReady(): boolean {
+    return this.workloads.every((each) => each.isReady);
   }
 
   async #commit(desired: Desired): Promise<void> {
@@ -177,12 +176,6 @@ export class Twin<S extends Store = Store> {
       this.#refusal = error.message;
       this.#timeline.track(this.kind, 'refused', error.message);
     }
-  }
-
-  /** With OnDelete and no operator, the owner replaces the pods. */
-  async #deleteOutdated(): Promise<void> {
-    for (const { metadata } of this.#workloads.flatMap(({ next }) => next ?? []))
-      await this.#cluster.bed.kube.delete(refOf({ apiVersion: 'v1', kind: 'Pod', metadata }));
   }
 
   #notice(): void {

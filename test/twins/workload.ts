@@ -8,6 +8,8 @@ export interface Workload {
   readonly isReady: boolean;
   /** The highest outdated pod, if all others are Ready. */
   readonly next: Pod | undefined;
+  /** The pods that are not Ready on a template that was fixed or reverted before its rollout had finished. */
+  readonly stuck: readonly Pod[];
 }
 
 export function workloadOf({ metadata: { name, namespace = '' }, spec }: StatefulSet, view: ClusterView): Workload {
@@ -17,12 +19,18 @@ export function workloadOf({ metadata: { name, namespace = '' }, spec }: Statefu
     .filter(({ metadata }) => metadata.name.startsWith(`${name}-`) && metadata.deletionTimestamp === undefined);
   const revision = stored?.status?.updateRevision;
   const isObserved = revision !== undefined && stored?.status?.observedGeneration === stored?.metadata.generation;
-  const outdated = pods.filter(({ metadata }) => metadata.labels?.['controller-revision-hash'] !== revision);
+  const outdated = pods.filter((pod) => revisionOf(pod) !== revision);
+  const abandoned = outdated.filter((pod) => revisionOf(pod) !== stored?.status?.currentRevision);
   const isComplete = pods.length === stored?.spec.replicas;
   const highest = outdated.at(-1);
   return {
     isUpdated: isObserved && pods.length === spec.replicas && outdated.length === 0,
     isReady: isComplete && pods.every(isReady),
     next: isObserved && isComplete && pods.every((pod) => pod === highest || isReady(pod)) ? highest : undefined,
+    stuck: isObserved ? abandoned.filter((pod) => !isReady(pod)) : [],
   };
+}
+
+function revisionOf({ metadata }: Pod): string | undefined {
+  return metadata.labels?.['controller-revision-hash'];
 }

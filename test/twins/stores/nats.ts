@@ -2,6 +2,7 @@ import type { Manifest } from '../../testbed/kube-object.ts';
 import { NATS_SECRETS } from '../../testbed/nats-accounts.ts';
 import { JetStreamError, NatsClient } from '../../testbed/nats-client.ts';
 import { natsCluster, type NatsSet } from '../../testbed/nats-cluster.ts';
+import { NatsNode } from '../../testbed/nats-node.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
 import type { NatsOptions } from '../history.ts';
 import { withContainer, withVariables } from '../stateful-set.ts';
@@ -25,9 +26,11 @@ export class NatsStore implements Store {
   readonly spec: object = { store: { type: 'Nats' }, admin: { passwordSecretRef: { name: this.secret } } };
   readonly collections: readonly string[];
   readonly #site: Site;
+  readonly #leader: number | undefined;
   readonly #clients = new Map<string, NatsClient>();
 
-  constructor(site: Site, { memoryStream }: NatsOptions) {
+  constructor(site: Site, { memoryStream, leader }: NatsOptions) {
+    this.#leader = leader;
     this.#site = site;
     this.collections = memoryStream ? ['file', 'memory'] : ['file'];
   }
@@ -56,10 +59,11 @@ export class NatsStore implements Store {
     );
   }
 
-  /** Places the streams on the same servers in both twins. */
+  /** Gives both twins the same leader, and places their streams on the same servers. */
   async prepare(): Promise<void> {
     const [pod] = this.#site.running();
     if (!pod) throw new Error('no pod is running');
+    if (this.#leader !== undefined) await requireLeader(pod, `nats-${this.#leader}`);
     for (const name of this.collections) {
       const placement = this.#site.setup.replicas > 3 && { placement: { tags: ['!nats-0', '!nats-3'] } };
       const config = { name, storage: name, subjects: [`${name}.*`], num_replicas: 3 };
@@ -92,4 +96,12 @@ export class NatsStore implements Store {
     this.#clients.set(address, client);
     return client.call<T>(...request);
   }
+}
+
+/** Requests a transfer and throws, unless that pod leads already. */
+async function requireLeader({ address }: RunningPod, leader: string): Promise<void> {
+  const node = new NatsNode(address, { name: 'nats' });
+  if ((await node.leader()) === leader) return;
+  await node.transferLeadershipTo(leader);
+  throw new Error(`${leader} does not lead yet`);
 }

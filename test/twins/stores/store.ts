@@ -7,7 +7,7 @@ import type { Setup } from '../history.ts';
 /** What a store needs to know of its twin. */
 export interface Site {
   readonly namespace: string;
-  readonly setup: Omit<Setup, 'store'> & { readonly store: { readonly name: string } };
+  readonly setup: Omit<Setup, 'store' | 'backoff'> & { readonly store: { readonly name: string } };
   readonly desired: () => Desired;
   /** The pods that have a process. */
   readonly running: () => readonly RunningPod[];
