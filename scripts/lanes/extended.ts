@@ -62,7 +62,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
       },
     }),
     natsSearch('2.15', laneSeeds.extended),
-    twinRuns('7,13,214,448'),
+    twinRuns('7,94,2593,4379'),
     failureMatrix('etcd/(majority-crashed|damaged|expired)|nats/quota|arc/(majority-pending|member)', '--optional'),
     endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {
       env: { NATS: '2.15' },

@@ -55,7 +55,9 @@ const bedParts: readonly Part[] = [
   {
     name: 'twins',
     description: 'Random failures, changes and repairs on real servers, with and without the guards',
-    steps: [twinRuns('1-100')],
+    // Up to Kubernetes 1.36, the StatefulSet controller ignores a failing pod below the next one. Seeds 577 and 980 suspend
+    // the operator beside such a pod, and 145 commits the bypass annotation while the controller is in a long backoff.
+    steps: [twinRuns('1-100,145'), twinRuns('101-200,577,980', 'oldest')],
   },
   {
     name: 'matrix',
@@ -165,8 +167,10 @@ export function natsSearch(version: string, seeds: string): Step {
   return { ...endToEnd(`NATS ${version}: search on real servers`, 'nats-search', { env }), shown: /^NATS search: / };
 }
 
-export function twinRuns(seeds: string): Step {
-  return real({ ...suite('twin runs', 'test/twins/main.ts', `--seeds=${seeds}`), shown: /^Twins: / });
+export function twinRuns(seeds: string, kubernetes?: 'oldest'): Step {
+  const name = kubernetes ? `twin runs on the ${kubernetes} Kubernetes` : 'twin runs';
+  const env = kubernetes && { env: { KUBERNETES: kubernetes } };
+  return real({ ...suite(name, 'test/twins/main.ts', `--seeds=${seeds}`), ...env, shown: /^Twins: / });
 }
 
 /** `cells` is a regular expression for their names. With `--optional`, a missing promtool skips them instead of failing. */
