@@ -12,6 +12,7 @@ import { raftClusters } from './controller/cache/resource.ts';
 import { Watches } from './controller/cache/watches.ts';
 import { Controller } from './controller/controller.ts';
 import { createReconciler } from './controller/create-reconciler.ts';
+import { ControllerWaker } from './controller/execute/controller-waker.ts';
 import { Observer } from './controller/observe/observer.ts';
 import { WorkQueue } from './controller/queue/work-queue.ts';
 import { clusterSamples, RemovalCounts } from './controller/report/cluster-metrics.ts';
@@ -117,6 +118,7 @@ export class Operator {
     });
     const onChange = (scope: BudgetScope): void => this.#controller.onBudgets(scope);
     const budgets = new BudgetWatch({ client, clock, random, log, namespace, stopping, onChange });
+    const requeue = (key: string): void => queue.add(key);
     const reconciler = createReconciler({
       client,
       caches,
@@ -126,7 +128,7 @@ export class Operator {
       statuses,
       budgets,
       stopping,
-      requeue: (key) => queue.add(key),
+      requeue,
       clock,
       random,
       logs,
@@ -140,7 +142,8 @@ export class Operator {
     this.#clients = clients;
     this.#recorder = recorder;
     this.#elector = elector;
-    this.#controller = new Controller({ queue, reconciler, caches, memories, statuses, clock, logs, metrics });
+    const waker = new ControllerWaker({ client, caches, memories, clock, logs, stopping, isLeading, requeue });
+    this.#controller = new Controller({ queue, reconciler, waker, caches, memories, statuses, clock, logs, metrics });
   }
 
   /** The reasons why this replica is not ready, if any. A standby is ready too. */

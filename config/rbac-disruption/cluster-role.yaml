@@ -15,6 +15,10 @@ rules:
   - apiGroups: ['']
     resources: [pods/eviction]
     verbs: [create]
+  # Only for spec.disruptionGuard.rollouts: a write makes the StatefulSet controller retry once a pod is no longer held.
+  - apiGroups: [apps]
+    resources: [statefulsets/status]
+    verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

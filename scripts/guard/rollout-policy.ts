@@ -22,8 +22,7 @@ export function rolloutPolicyObjects(): readonly object[] {
     matchConditions: [
       { name: 'statefulset-controller', expression: `request.userInfo.username == '${statefulSetController}'` },
       { name: 'requested', expression: 'params.spec.?disruptionGuard.?rollouts.orValue(false) == true' },
-      // The next three conditions release the pods without a status update, so they work while the operator is down.
-      { name: 'not-suspended', expression: '!params.spec.?suspend.orValue(false)' },
+      // These release the pods without a status update, so they work while the operator is down.
       { name: 'not-deleted', expression: '!has(params.metadata.deletionTimestamp)' },
       {
         name: 'not-lifted',

@@ -1,18 +1,22 @@
 import { z } from 'zod';
 
-import { clipped } from './limits.ts';
 import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
+import { manualManager } from './manual-change.ts';
 import { sh } from './shell.ts';
-import { printable } from './text.ts';
 
 /** Changing this annotation requests an immediate reconcile. The value itself has no meaning. */
 export const requestAnnotation = 'raftcluster.dev/requestedAt';
 /** The equivalent annotation of Flux. */
-const fluxAnnotation = 'reconcile.fluxcd.io/requestedAt';
+export const fluxAnnotation = 'reconcile.fluxcd.io/requestedAt';
 
 /** The command that requests a reconcile. */
 export function requestCommand({ name }: { readonly name: string }, namespace: string): string {
   return sh`kubectl raft reconcile ${name} -n ${namespace}`;
+}
+
+/** The command that makes the controller of a StatefulSet retry. `request` has to be a new value. */
+export function wakeCommand(set: string, namespace: string, request: string): string {
+  return sh`kubectl -n ${namespace} annotate statefulset ${set} --overwrite --field-manager=${manualManager} ${requestAnnotation}=${request}`;
 }
 
 /** The only annotations that decoding keeps. */
@@ -25,15 +29,6 @@ export const requestAnnotations = z
   .optional();
 
 export type RequestAnnotations = z.output<typeof requestAnnotations>;
-
-/**
- * The value for `status.lastHandledReconcileAt`, as it will be stored. Compare that field with this, not with the raw
- * annotation. The operator's own annotation takes precedence over Flux's.
- */
-export function requestedAt(annotations: RequestAnnotations): string | undefined {
-  const value = annotations?.[requestAnnotation] ?? annotations?.[fluxAnnotation];
-  return value === undefined ? undefined : clipped(printable(value));
-}
 
 export function isGuardLifted(annotations: RequestAnnotations): boolean {
   return annotations?.[disruptionGuardKey] === liftedValue;

@@ -14,6 +14,31 @@ export const bypassKey = 'raftcluster.dev/bypass-rollout-guard';
 /** The ValidatingAdmissionPolicy and its binding. */
 export const rolloutPolicyName = 'raftcluster-rollout-guard';
 
+/** The condition that the operator writes to the status of a StatefulSet, so that its controller retries. */
+export const wakeCondition = 'raftcluster.dev/RetryRequested';
+
+/** What the StatefulSet controller may cost once the guard no longer holds a rollout. */
+export interface HandoverRisk {
+  /** Data loss, or an outage that lasts. */
+  readonly bypassRisk?: string | undefined;
+  /** An outage that may end with the rollout. */
+  readonly quorumRisk?: string | undefined;
+}
+
+export function riskOf({ bypassRisk, quorumRisk }: HandoverRisk): string | undefined {
+  return bypassRisk ?? quorumRisk;
+}
+
+export function uncheckedRisk({
+  name,
+  revision,
+}: {
+  readonly name: string;
+  readonly revision?: string | undefined;
+}): string {
+  return `The operator has not checked revision ${revision} of StatefulSet ${name}, so Kubernetes may break quorum or lose data.`;
+}
+
 export function budgetNameOf(raftCluster: string): string {
   return `raftcluster-${raftCluster}`;
 }

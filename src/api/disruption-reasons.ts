@@ -8,7 +8,7 @@ export const disruptionReasons = {
   RolloutWaiting: {
     meaning: 'The disruption guard is active, and a rolling update is waiting to replace its next pod.',
     remedy:
-      'If this lasts, follow the first remedy in the message. kubectl raft guard bypass hands the rollout to Kubernetes.',
+      'If this lasts, follow the first remedy in DisruptionGuarded. kubectl raft guard bypass hands the rollout to Kubernetes.',
   },
   RolloutsUnprotected: {
     meaning:

@@ -12,6 +12,7 @@ export const stalledReasons = {
   StoreAlarm: 'Nothing in the operator. The store rejects client requests',
   ScalingBlocked: 'Planned scaling',
   ScalingOverruled: 'Planned scaling',
+  RolloutWaiting: 'That rolling update',
   DisksUnseen: 'Lost-disk replacement',
 } as const satisfies Partial<Record<Reason, string>>;
 

@@ -18,13 +18,20 @@ const rollout = z.object({
   statefulSet: objectName.meta({ description: 'Name of the StatefulSet.' }),
   revision: objectName.meta({ description: 'The revision that is being rolled out.' }),
   bypassRisk: message.optional().meta({
-    description: 'What a bypass of this rollout may cost. kubectl raft guard bypass then requires confirmation.',
+    description:
+      'The data loss or lasting outage that Kubernetes may cause if the guard no longer holds this rollout. ' +
+      'kubectl raft guard bypass then requires confirmation.',
+  }),
+  quorumRisk: message.optional().meta({
+    description: 'The running pod that Kubernetes would stop next, if quorum needs it. Only without a bypassRisk.',
   }),
 });
 
 const bypass = z.object({
   statefulSet: objectName.meta({ description: 'Name of the StatefulSet.' }),
-  request: message.meta({ description: 'Value of the annotation.' }),
+  request: message.meta({
+    description: 'Value of the annotation, or its digest if it is too long or has control characters.',
+  }),
   revision: objectName.optional().meta({
     description: 'The revision that the StatefulSet controller rolls out unguarded. Absent once the bypass has ended.',
   }),

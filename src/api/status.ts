@@ -82,8 +82,8 @@ export const raftClusterStatus = z
     }),
     lastHandledReconcileAt: message.optional().meta({
       description:
-        'The last value of the raftcluster.dev/requestedAt annotation that the operator handled, with any control ' +
-        'characters replaced.',
+        'The last value of the raftcluster.dev/requestedAt annotation that the operator handled, or its digest if it ' +
+        'is too long or has control characters.',
     }),
     leader: memberId.optional().meta({
       description: 'Name or ID of the verified leader. Absent while no leader is verified.',

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 
-import { changeEach, select } from './change/raft-clusters.ts';
+import type { HandoverFlags } from './bypass/handover.ts';
+import { changeEach, dryRunResult, select } from './change/raft-clusters.ts';
 import type { Selected, SelectionFlags, WaitFlags } from './change/raft-clusters.ts';
 import { bypassGuard } from './commands/bypass.ts';
 import type { BypassFlags } from './commands/bypass.ts';
@@ -14,10 +15,14 @@ import type { Session } from './kube/session.ts';
 /** Runs a command against the cluster, and keeps its verdict for the exit code. */
 type Connected = (command: (session: Session) => Promise<Verdict>) => Promise<void>;
 
-type Action = (session: Session, clusters: readonly Selected[], flags: WaitFlags) => Promise<Verdict>;
+type Flags = WaitFlags & HandoverFlags;
+type Action = (session: Session, clusters: readonly Selected[], flags: Flags) => Promise<Verdict>;
 
-const dryRun: Action = async (session, clusters) =>
-  changeEach(session, clusters, async () => ({ verdict: 'healthy', message: 'Dry run: nothing was changed.' }));
+/** For an action whose dry run has nothing to report. */
+function unlessDryRun(action: Action): Action {
+  return async (session, clusters, flags) =>
+    flags.dryRun ? changeEach(session, clusters, async () => dryRunResult()) : action(session, clusters, flags);
+}
 
 /** Adds the commands that change RaftClusters. */
 export function addChangeCommands(program: Command, connected: Connected): void {
@@ -29,17 +34,18 @@ export function addChangeCommands(program: Command, connected: Connected): void 
       .option('--all', 'Every RaftCluster of the namespace')
       .option('-A, --all-namespaces', 'With --all, those of every namespace')
       .option('--dry-run', 'Only print which RaftClusters would be changed')
-      .action(async (names: string[], flags: SelectionFlags & WaitFlags & { readonly dryRun?: true }) =>
-        connected(async (session) =>
-          (flags.dryRun ? dryRun : action)(session, await select(session, names, flags), flags),
-        ),
+      .action(async (names: string[], flags: SelectionFlags & Flags) =>
+        connected(async (session) => action(session, await select(session, names, flags), flags)),
       );
+  const confirming = (command: Command): Command => command.option('-y, --yes', 'Accept the risks without a prompt');
   const waiting = (command: Command): Command =>
     command.option('--timeout <duration>', 'How long to wait for the operator, or 0 (default: 5m)', parseTimeout);
 
-  add(program, 'suspend', 'Stop the operator from polling and changing a store', suspend);
-  waiting(add(program, 'resume', 'Resume a suspended RaftCluster, and wait for its status', resume));
-  waiting(add(program, 'reconcile', 'Have the operator poll a store now, and wait for its status', reconcile));
+  confirming(add(program, 'suspend', 'Stop the operator from polling and changing a store', suspend));
+  waiting(add(program, 'resume', 'Resume a suspended RaftCluster, and wait for its status', unlessDryRun(resume)));
+  waiting(
+    add(program, 'reconcile', 'Have the operator poll a store now, and wait for its status', unlessDryRun(reconcile)),
+  );
   const guard = program.command('guard').description('Bypass, lift or restore the disruption guard');
   guard
     .command('bypass')
@@ -51,6 +57,8 @@ export function addChangeCommands(program: Command, connected: Connected): void 
     .action(async (name: string, flags: BypassFlags) =>
       connected(async (session) => bypassGuard(session, await select(session, [name], {}), flags)),
     );
-  add(guard, 'lift', 'Turn the guard off until it is restored, at the risk of quorum', liftGuard);
-  waiting(add(guard, 'restore', 'Enable a lifted guard again, and wait until it is active', restoreGuard));
+  confirming(add(guard, 'lift', 'Turn the guard off until it is restored, at the risk of quorum', liftGuard));
+  waiting(
+    add(guard, 'restore', 'Enable a lifted guard again, and wait until it is active', unlessDryRun(restoreGuard)),
+  );
 }

@@ -12,6 +12,8 @@ import { isSameIntent, isSameRemovalRecord, StaleReadError } from './cache/chang
 import type { MemoryStore } from './cache/memory-store.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './cache/projections.ts';
 import { keyOf } from './cache/resource.ts';
+import { isSamePod, isSameRange, mayBeSameProcess } from './cache/workload-changes.ts';
+import type { ControllerWaker } from './execute/controller-waker.ts';
 import { Debouncer } from './queue/debouncer.ts';
 import { MinSafeScheduler } from './queue/min-safe-scheduler.ts';
 import { queueLabels } from './queue/work-queue.ts';
@@ -38,6 +40,7 @@ export interface ControllerOptions {
     Reconciler,
     'reconcile' | 'closeBudgetOnChange' | 'raiseMinSafeReplicas' | 'startAbsenceTimers'
   >;
+  readonly waker: Pick<ControllerWaker, 'review' | 'restart'>;
   readonly caches: Caches;
   readonly memories: MemoryStore;
   readonly statuses: Pick<StatusStore, 'isWriting' | 'isWritingStatefulSets'>;
@@ -111,8 +114,10 @@ export class Controller {
 
   /** Called when leadership changes, and once the caches have synced. */
   enqueueAll(): void {
+    this.#options.waker.restart();
     for (const cluster of this.#options.caches.clusters()) {
       this.#closeBudget(cluster);
+      if (this.#isSynced) this.#options.waker.review(cluster);
       this.#enqueue(keyOf(cluster));
     }
   }
@@ -121,6 +126,7 @@ export class Controller {
   onCluster(event: StoreEvent<CachedCluster>): void {
     const { before, after } = changeOf(event);
     this.#options.caches.indexCluster(event);
+    if (this.#isSynced) this.#options.waker.review(event.object, before);
     // Another status may have overwritten a raised `minSafeReplicas`.
     if (!this.#hasCurrentMinSafeReplicas(event.object)) this.#minSafe.notify(keyOf(event.object));
     if (
@@ -179,10 +185,11 @@ export class Controller {
   ): void {
     // Every key is queued once the caches have synced.
     if (!this.#isSynced) return;
-    const { caches } = this.#options;
+    const { caches, waker } = this.#options;
     const keys = new Set(others);
     for (const cluster of sets.flatMap((set) => caches.clustersOf(namespace, set))) {
       this.#closeBudget(cluster);
+      waker.review(cluster);
       keys.add(keyOf(cluster));
     }
     for (const key of keys) this.#enqueue(key, isDebounced, mayCauseAbsence);
@@ -211,11 +218,12 @@ export class Controller {
   }
 
   async #runWorker(signal: AbortSignal): Promise<void> {
-    const { reconciler, clock, metrics, logs } = this.#options;
+    const { reconciler, waker, clock, metrics, logs } = this.#options;
     for (let key = await this.#queue.take(); key !== undefined; key = await this.#queue.take()) {
       const start = clock.now().monotonic;
       this.#debouncer.forget(key);
       this.#undisturbed.add(key);
+      const before = this.#cluster(key);
       logs.begin(key);
       const countResult = (result: 'success' | 'requeue' | 'requeue_after' | 'error'): void =>
         metrics.count('controller_runtime_reconcile_total', { ...labels, result });
@@ -232,6 +240,8 @@ export class Controller {
         this.#queue.failed(key, this.#longestBackoff(key));
       }
       this.#undisturbed.delete(key);
+      // A status that was cached from the response of its write causes no event.
+      if (before) waker.review(this.#cluster(key) ?? before, before);
       logs.end(key);
       metrics.time('controller_runtime_reconcile_time_seconds', labels, clock.now().monotonic - start);
     }
@@ -239,9 +249,13 @@ export class Controller {
 
   /** Errors must not stretch the time for which the disruption guard counts a voter that has failed. */
   #longestBackoff(key: string): number | undefined {
-    const [namespace = '', name = ''] = key.split('/');
-    const spec = this.#options.caches.cluster(namespace, name)?.spec;
+    const spec = this.#cluster(key)?.spec;
     return spec && !('invalid' in spec) && spec.disruptionGuard?.evictions === true ? pollIntervalOf(spec) : undefined;
+  }
+
+  #cluster(key: string): CachedCluster | undefined {
+    const [namespace = '', name = ''] = key.split('/');
+    return this.#options.caches.cluster(namespace, name);
   }
 
   /** Logs that `what` failed or read stale state. The caller retries it. */
@@ -258,30 +272,4 @@ export class Controller {
       log.error({ error }, `${what} failed with an internal error, will retry`);
     }
   }
-}
-
-/** False if the update could put an ordinal out of range. */
-function isSameRange(before: CachedSet, after: CachedSet): boolean {
-  return (
-    before.generation === after.generation &&
-    before.observedGeneration === after.observedGeneration &&
-    before.deleting === after.deleting
-  );
-}
-
-/** Most pod updates affect no decision. Neither does readiness, but a change in it is a good moment to poll. */
-function isSamePod(before: CachedPod, after: CachedPod): boolean {
-  return (
-    before.terminating === after.terminating &&
-    before.ip === after.ip &&
-    before.ownerUid === after.ownerUid &&
-    before.ready === after.ready &&
-    before.crashLooping === after.crashLooping &&
-    before.problem === after.problem
-  );
-}
-
-/** Whether the process in the pod may be the one that was a live voter. */
-function mayBeSameProcess(before: CachedPod, after: CachedPod | undefined): boolean {
-  return after?.uid === before.uid && (after.ready || !before.ready);
 }

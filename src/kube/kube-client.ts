@@ -22,8 +22,8 @@ export interface CallOptions {
 export interface PatchOptions extends CallOptions {
   /** Defaults to the name in the user agent. */
   readonly fieldManager?: string;
-  /** A server-side apply, without force, instead of a merge patch. */
-  readonly isApply?: boolean;
+  /** Defaults to a JSON merge patch. `apply` is a server-side apply without force. */
+  readonly type?: keyof typeof patchTypes;
 }
 
 export interface Preconditions {
@@ -50,6 +50,7 @@ export interface Page<T = KubeObject> {
   readonly continue?: string;
 }
 
+const patchTypes = { merge: 'merge-patch+json', strategic: 'strategic-merge-patch+json', apply: 'apply-patch+yaml' };
 const defaultTimeout = 10_000;
 /** Milliseconds to wait for a watch's response headers. A busy server can queue the request for 15 s. */
 const watchTimeout = 20_000;
@@ -167,12 +168,12 @@ export class KubeClient {
 
   async patch<T extends KubeObject, Body extends Patch<T>>(
     resource: Resource<T>,
-    key: ObjectKey,
+    key: ObjectKey & Pick<Target, 'subresource'>,
     patch: Exact<Body, Patch<T>>,
     options?: PatchOptions,
   ): Promise<T> {
     const query = { fieldManager: options?.fieldManager };
-    const type = options?.isApply === true ? 'application/apply-patch+yaml' : 'application/merge-patch+json';
+    const type = `application/${patchTypes[options?.type ?? 'merge']}`;
     return this.#call('PATCH', resource, key, { options, query, type, body: patch });
   }
 

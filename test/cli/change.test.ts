@@ -68,7 +68,7 @@ test.each([
 
 test('suspend continues after a failure, and reports it', async () => {
   const { session, writes, written } = cluster([stored('denied'), stored('a')]);
-  expect(await suspend(session, await select(session, [], { all: true }))).toBe('unknown');
+  expect(await suspend(session, await select(session, [], { all: true }), {})).toBe('unknown');
   expect(writes).toEqual(['a {"spec":{"suspend":true}}']);
   expect(written.out).toBe('db/denied: Missing permission.\ndb/a: Suspended.\n');
 });
@@ -99,7 +99,7 @@ test('reconcile refuses a suspended RaftCluster', async () => {
 test("guard lift annotates first, and deletes only the operator's budget", async () => {
   const own = stored('raftcluster-a', {}, { 'raftcluster.dev/disruption-guard': 'enabled' });
   const { session, named, writes } = cluster([stored('a'), stored('b'), own, stored('raftcluster-b')]);
-  expect(await liftGuard(session, await named('a', 'b'))).toBe('healthy');
+  expect(await liftGuard(session, await named('a', 'b'), {})).toBe('healthy');
   const patch = '{"metadata":{"annotations":{"raftcluster.dev/disruption-guard":"disabled"}}}';
   expect(writes).toEqual([`a ${patch}`, 'delete uid-raftcluster-a', `b ${patch}`]);
 });

@@ -100,7 +100,7 @@ test.each<[what: string, gaps: string, verdict: string, text: string, ...changes
   ],
   [
     'a suspension',
-    'dr',
+    'd',
     'unknown',
     'uspended',
     set('raftclusters', 'db', 'spec', { suspend: true }),

@@ -54,7 +54,11 @@ const rows: readonly Row[] = [
   { what: 'a held pod that is terminating', deleted: 'Pod' },
   { what: 'a held pod once rollouts is false', spec: { disruptionGuard: { evictions: true } } },
   { what: 'a held pod once spec.disruptionGuard is removed', spec: {} },
-  { what: 'a held pod of a suspended RaftCluster', spec: { disruptionGuard: HeldPods.guard, suspend: true } },
+  {
+    what: 'a held pod of a suspended RaftCluster',
+    spec: { disruptionGuard: HeldPods.guard, suspend: true },
+    isDenied: true,
+  },
   { what: 'a held pod of a RaftCluster that is being deleted', deleted: 'RaftCluster' },
   { what: 'a held pod once the guard is lifted', annotations: { [disruptionGuardKey]: 'disabled' } },
 ];

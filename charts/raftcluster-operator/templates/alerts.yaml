@@ -293,7 +293,7 @@ spec:
 
         - alert: RaftClusterStalled
           expr: |
-            max by (namespace, name, reason) (raftcluster_stalled{reason!="RemovalUnconfirmed"})
+            max by (namespace, name, reason) (raftcluster_stalled{reason!~"RemovalUnconfirmed|RolloutWaiting"})
           for: 5m
           keep_firing_for: 5m
           labels:

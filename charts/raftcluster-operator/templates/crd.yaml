@@ -837,8 +837,8 @@ spec:
                   format: int64
                 lastHandledReconcileAt:
                   description:
-                    The last value of the raftcluster.dev/requestedAt annotation that the operator handled, with any control
-                    characters replaced.
+                    The last value of the raftcluster.dev/requestedAt annotation that the operator handled, or its digest if it
+                    is too long or has control characters.
                   type: string
                   maxLength: 1024
                 leader:
@@ -1398,7 +1398,13 @@ spec:
                             minLength: 1
                             maxLength: 253
                           bypassRisk:
-                            description: What a bypass of this rollout may cost. kubectl raft guard bypass then requires confirmation.
+                            description:
+                              The data loss or lasting outage that Kubernetes may cause if the guard no longer holds this rollout.
+                              kubectl raft guard bypass then requires confirmation.
+                            type: string
+                            maxLength: 1024
+                          quorumRisk:
+                            description: The running pod that Kubernetes would stop next, if quorum needs it. Only without a bypassRisk.
                             type: string
                             maxLength: 1024
                     bypasses:
@@ -1417,7 +1423,7 @@ spec:
                             minLength: 1
                             maxLength: 253
                           request:
-                            description: Value of the annotation.
+                            description: Value of the annotation, or its digest if it is too long or has control characters.
                             type: string
                             maxLength: 1024
                           revision:

@@ -21,6 +21,9 @@ rules:
   - apiGroups: ['']
     resources: [pods/eviction]
     verbs: [create]
+  - apiGroups: [apps]
+    resources: [statefulsets/status]
+    verbs: [patch]
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -31,8 +31,6 @@ spec:
       expression: request.userInfo.username == 'system:serviceaccount:kube-system:statefulset-controller'
     - name: requested
       expression: params.spec.?disruptionGuard.?rollouts.orValue(false) == true
-    - name: not-suspended
-      expression: '!params.spec.?suspend.orValue(false)'
     - name: not-deleted
       expression: '!has(params.metadata.deletionTimestamp)'
     - name: not-lifted

@@ -1,10 +1,11 @@
+import type { HandoverRisk } from '../../api/disruption-guard.ts';
 import { sh } from '../../api/shell.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { statefulSets } from '../../kube/resource.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { isObserved, outdatedPods } from '../../membership/plan/disruption/budget/outdated-pods.ts';
+import { ordinalIn } from '../../membership/views/responses.ts';
 import type { Result } from '../change/raft-clusters.ts';
 import { CommandError } from '../io/outcome.ts';
 import { forPluginUsers } from '../io/printed-commands.ts';
@@ -17,12 +18,14 @@ import type { StoredCluster } from '../report/from-raft-cluster.ts';
 export interface Rollout {
   readonly set: CachedSet;
   /** Undefined if the operator has not reported on the current revision. */
-  readonly judgement: { readonly bypassRisk?: string | undefined } | undefined;
+  readonly judgement: HandoverRisk | undefined;
   readonly isBypassed: boolean;
 }
 
-interface Rollouts {
+export interface Rollouts {
   readonly cluster: StoredCluster;
+  /** Every StatefulSet with a held pod. */
+  readonly sets: readonly CachedSet[];
   readonly rollouts: readonly Rollout[];
   /** Kubernetes does not update these. */
   readonly onDelete: readonly Rollout[];
@@ -38,6 +41,7 @@ export async function readRollouts(session: Session, name: string): Promise<Roll
   for (; ; await clock.sleep(pollInterval)) {
     const cluster = await readCluster(session, name);
     const sets = await heldSets(session, cluster);
+    if (sets.length === 0) return { cluster, sets, rollouts: [], onDelete: [] };
     const pods = await listPods(api, namespace);
     const all = sets
       .filter((set) => outdatedPods(set, { pods }).length > 0)
@@ -47,7 +51,7 @@ export async function readRollouts(session: Session, name: string): Promise<Roll
     );
     const isLate = clock.now().monotonic >= deadline;
     const isReported = rollouts.every(({ judgement, isBypassed }) => isBypassed || judgement !== undefined);
-    if (sets.every(isObserved) && (isReported || isLate)) return { cluster, rollouts, onDelete };
+    if (sets.every(isObserved) && (isReported || isLate)) return { cluster, sets, rollouts, onDelete };
     if (isLate) throw new CommandError('The StatefulSet controller has not processed the latest spec.');
   }
 }
@@ -77,15 +81,16 @@ export async function readSet({ api, namespace }: Session, name: string): Promis
 function whyUnguarded({ spec, status, isGuardLifted }: StoredCluster): string | undefined {
   if (spec.disruptionGuard?.rollouts !== true) return 'spec.disruptionGuard.rollouts is not enabled';
   if (isGuardLifted === true) return 'the guard is lifted';
-  if (spec.suspend) return 'the RaftCluster is suspended, so no rollout is held';
   return (status.disruptionGuard?.heldPods ?? []).length === 0 ? 'the guard is not active' : undefined;
 }
 
 async function heldSets(session: Session, cluster: StoredCluster): Promise<readonly CachedSet[]> {
   if (whyUnguarded(cluster) !== undefined) return [];
-  const held = new Set(cluster.status.disruptionGuard?.heldPods);
+  const held = cluster.status.disruptionGuard?.heldPods ?? [];
   const sets = await Promise.all(cluster.spec.members.map(async ({ statefulSet }) => readSet(session, statefulSet)));
-  return sets.filter((set) => set !== undefined).filter((set) => desiredPodsOf(set).some((pod) => held.has(pod)));
+  return sets
+    .filter((set) => set !== undefined)
+    .filter((set) => held.some((pod) => ordinalIn(set.name, pod) !== undefined));
 }
 
 /** What the status says about the current revision. */

@@ -1,7 +1,8 @@
-import { requestAnnotation } from '../../api/annotations.ts';
+import { requestAnnotation, wakeCommand } from '../../api/annotations.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { outdatedPods } from '../../membership/plan/disruption/budget/outdated-pods.ts';
+import { scaledAwayPods } from '../../membership/plan/disruption/rollout/controller-work.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import { CommandError, messageOf } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
@@ -11,24 +12,30 @@ import { listPods } from '../kube/snapshot.ts';
 const delays = [250, 750, 2000, 3000, 1000];
 
 /**
- * Changes the StatefulSet until its controller deletes an outdated pod, and returns whether it did. After many refusals the
- * controller backs off for up to 17 minutes. One change may come too early, because admission reads a cached RaftCluster.
+ * Changes the StatefulSet until its controller deletes a pod that was held, and returns whether it did. The operator does the same,
+ * but may be down, or lack the permission. One change may come too early, because admission reads a cached RaftCluster.
  */
 export async function wakeController({ api, clock }: Session, set: CachedSet): Promise<boolean> {
   const { namespace, name } = set;
-  const countOutdated = async () => outdatedPods(set, { pods: await listPods(api, namespace) }).length;
+  const countLeaving = async () => {
+    const facts = { pods: await listPods(api, namespace) };
+    const scaledAway = scaledAwayPods(set, facts).filter(({ terminating }) => !terminating);
+    return scaledAway.length + (set.strategy === 'OnDelete' ? 0 : outdatedPods(set, facts).length);
+  };
   try {
-    const before = await countOutdated();
+    const before = await countLeaving();
+    if (before === 0) return true;
     for (const delay of delays) {
       const annotations = { [requestAnnotation]: formatMilliTime(clock.now().wall) };
       await api.patch(statefulSets, { namespace, name }, { metadata: { annotations } });
       await clock.sleep(delay);
-      if (before === 0 || (await countOutdated()) < before) return true;
+      if ((await countLeaving()) < before) return true;
     }
     return false;
   } catch (error) {
+    const command = wakeCommand(name, namespace, formatMilliTime(clock.now().wall));
     throw new CommandError(
-      `StatefulSet ${name} bypasses the guard, but its controller may not have noticed (${messageOf(error)}). Run the command again.`,
+      `StatefulSet ${name} is no longer held, but its controller may not have noticed (${messageOf(error)}). Run \`${command}\`.`,
     );
   }
 }

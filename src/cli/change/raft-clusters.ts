@@ -4,7 +4,7 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { parseTargets } from '../io/arguments.ts';
-import { CommandError, messageOf, worstOf } from '../io/outcome.ts';
+import { CommandError, messageOf, Refusal, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { forPluginUsers } from '../io/printed-commands.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
@@ -74,7 +74,10 @@ export async function changeEach(
   { timeout = 300_000 }: WaitFlags = {},
 ): Promise<Verdict> {
   const { terminal, clock, output } = session;
-  const failed = (error: unknown): Result => ({ verdict: 'unknown', message: messageOf(error) });
+  const failed = (error: unknown): Result => ({
+    verdict: error instanceof Refusal ? 'findings' : 'unknown',
+    message: messageOf(error),
+  });
   const changed = [];
   for (const cluster of clusters) changed.push({ cluster, outcome: await change(cluster).catch(failed) });
   const deadline = clock.now().monotonic + timeout;
@@ -114,6 +117,10 @@ async function waitFor(
     }
     if (isLate) throw new CommandError(`Changed, but the operator has not responded. Run \`${check}\`.`);
   }
+}
+
+export function dryRunResult(...notes: readonly string[]): Result {
+  return { verdict: 'healthy', message: [...notes, 'Dry run: nothing was changed.'].join(' ') };
 }
 
 export function isReconciled(object: RaftClusterObject): boolean {

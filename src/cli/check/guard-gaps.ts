@@ -1,12 +1,19 @@
 /** What can defeat a guard that is installed and enabled. Objects are read too, because the status may be stale. */
 import { allowDeletionKey } from '../../api/deletion-guard.ts';
-import { budgetNameOf } from '../../api/disruption-guard.ts';
+import { budgetNameOf, rolloutPolicyName } from '../../api/disruption-guard.ts';
 import { sh } from '../../api/shell.ts';
 import { someOf } from '../../api/text.ts';
+import { releasesWhileSuspended } from '../../controller/cache/rollout-policy.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
-import { persistentVolumeClaims, podDisruptionBudgets, pods, statefulSets } from '../../kube/resource.ts';
+import {
+  admissionPolicies,
+  persistentVolumeClaims,
+  podDisruptionBudgets,
+  pods,
+  statefulSets,
+} from '../../kube/resource.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { forPluginUsers } from '../io/printed-commands.ts';
 import { at, Forbidden, listAt } from '../kube/api.ts';
@@ -66,10 +73,9 @@ export async function drainGaps(subject: Subject): Promise<readonly Gap[]> {
 }
 
 export async function rolloutGaps(subject: Subject): Promise<readonly Gap[]> {
-  const { name, namespace, spec, status } = subject;
+  const { spec, status } = subject;
   if (subject.isGuardLifted === true) return [lifted(subject)];
-  const resume = sh`kubectl raft resume ${name} -n ${namespace}`;
-  if (spec.suspend) return [{ cause: 'The RaftCluster is suspended.', fix: `Run \`${resume}\`.`, verdict: 'healthy' }];
+  if (spec.suspend) return [await suspended(subject)];
   if ((status.disruptionGuard?.heldPods ?? []).length === 0)
     return [{ cause: 'No pod is held until the disruption guard is active.' }];
   const condition = conditionOf(status, 'DisruptionGuarded');
@@ -118,6 +124,14 @@ export async function podGaps(subject: Subject): Promise<readonly Gap[]> {
   const listed = status.deletionGuard?.pods ?? [];
   if (listed.length === 0) return [{ cause: 'The operator has not listed any voter.' }];
   return overridden('pod', listed, await api.list(pods, { namespace, labelSelector: podNameLabel }));
+}
+
+async function suspended({ api, name, namespace, status }: Subject): Promise<Gap> {
+  const policy = await api.find(admissionPolicies, { name: rolloutPolicyName });
+  const holdsPods = (status.disruptionGuard?.heldPods ?? []).length > 0;
+  const stillGuards = holdsPods && policy !== undefined && !releasesWhileSuspended(policy);
+  const cause = `The RaftCluster is suspended${stillGuards ? ', so rolling updates wait' : ''}.`;
+  return { cause, fix: `Run \`${sh`kubectl raft resume ${name} -n ${namespace}`}\`.`, verdict: 'healthy', stillGuards };
 }
 
 function lifted({ name, namespace }: Subject): Gap {

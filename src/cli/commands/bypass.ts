@@ -1,18 +1,16 @@
 import { sh } from '../../api/shell.ts';
+import { confirmHandover, risksOf } from '../bypass/handover.ts';
+import type { HandoverFlags } from '../bypass/handover.ts';
 import { requestBypass } from '../bypass/request.ts';
 import { readRollouts, whyNoBypass } from '../bypass/rollouts.ts';
 import type { Rollout } from '../bypass/rollouts.ts';
 import { wakeController } from '../bypass/wake.ts';
 import { changeEach } from '../change/raft-clusters.ts';
 import type { Result, Selected } from '../change/raft-clusters.ts';
-import { Refusal } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 
-export interface BypassFlags {
-  readonly yes?: true;
-  readonly dryRun?: true;
+export interface BypassFlags extends HandoverFlags {
   /** Milliseconds. Zero means no limit. */
   readonly timeout?: number;
 }
@@ -25,12 +23,7 @@ export async function bypassGuard(
   clusters: readonly Selected[],
   flags: BypassFlags,
 ): Promise<Verdict> {
-  return changeEach(session, clusters, async ({ key }) =>
-    bypass(session, key.name, flags).catch((error: unknown): Result => {
-      if (!(error instanceof Refusal)) throw error;
-      return { verdict: 'findings', message: error.message };
-    }),
-  );
+  return changeEach(session, clusters, async ({ key }) => bypass(session, key.name, flags));
 }
 
 async function bypass(session: Session, name: string, flags: BypassFlags): Promise<Result> {
@@ -38,15 +31,17 @@ async function bypass(session: Session, name: string, flags: BypassFlags): Promi
   const { rollouts } = state;
   if (rollouts.length === 0) return whyNoBypass(state, session.namespace);
   const held = rollouts.filter(({ isBypassed }) => !isBypassed);
-  const risks = held.flatMap(describeRisk);
+  const risks = risksOf(rollouts);
+  // Every bypass is at the risk of quorum, so a script has to accept only what is worse or unknown.
+  const needsYes = held.some(({ judgement }) => !judgement || judgement.bypassRisk !== undefined);
   if (flags.dryRun) {
     const plans = rollouts.map(
       ({ set }) => `Kubernetes would roll out revision ${set.revision} of StatefulSet ${set.name}.`,
     );
     const message = [...plans, ...risks, 'Dry run: nothing was changed.'].join(' ');
-    return { verdict: risks.length > 0 ? 'findings' : 'healthy', message };
+    return { verdict: needsYes ? 'findings' : 'healthy', message };
   }
-  if (risks.length > 0) await confirm(session, risks, flags);
+  await confirmHandover(session, risks, { ...flags, needsYes });
   const timeout = flags.timeout === 0 ? Infinity : (flags.timeout ?? defaultTimeout);
   if (held.length > 0)
     await requestBypass(
@@ -59,19 +54,6 @@ async function bypass(session: Session, name: string, flags: BypassFlags): Promi
     rollouts.map(async (rollout) => describeOutcome(rollout, await wakeController(session, rollout.set))),
   );
   return { verdict: 'healthy', message: outcomes.join(' ') };
-}
-
-function describeRisk({ set, judgement }: Rollout): string | [] {
-  if (!judgement)
-    return `The operator has not checked revision ${set.revision} of StatefulSet ${set.name}, so a bypass may lose data.`;
-  return judgement.bypassRisk ?? [];
-}
-
-async function confirm({ terminal, prompt }: Session, risks: readonly string[], { yes }: BypassFlags): Promise<void> {
-  if (!yes && !prompt)
-    throw new Refusal(`${risks.join(' ')} There is no terminal to confirm the bypass. To accept the risk, pass --yes.`);
-  terminal.note(...risks.map((risk) => `Warning: ${risk}`));
-  if (!yes) requireYes(await prompt?.('Hand the rollout to Kubernetes anyway? [y/N] '));
 }
 
 function describeOutcome({ set: { name, namespace, revision } }: Rollout, hasContinued: boolean): string {

@@ -2,9 +2,13 @@ import { budgetNameOf, disruptionGuardKey, liftedValue } from '../../api/disrupt
 import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { podDisruptionBudgets } from '../../kube/resource.ts';
+import { confirmHandover, readHandover } from '../bypass/handover.ts';
+import type { HandoverFlags } from '../bypass/handover.ts';
+import { wakeController } from '../bypass/wake.ts';
 import { override } from '../change/ownership.ts';
-import { changeEach, conditionResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
+import { changeEach, conditionResult, dryRunResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
 import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
+import { messageOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { at } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
@@ -12,19 +16,30 @@ import type { Session } from '../kube/session.ts';
 const lift = { id: 'lift', path: ['metadata', 'annotations', disruptionGuardKey], value: liftedValue } as const;
 
 /** Needs no operator. The annotation comes first, or a running operator would create the budget again. */
-export async function liftGuard(session: Session, clusters: readonly Selected[]): Promise<Verdict> {
+export async function liftGuard(
+  session: Session,
+  clusters: readonly Selected[],
+  flags: HandoverFlags,
+): Promise<Verdict> {
   const { api } = session;
   return changeEach(session, clusters, async (cluster) => {
     const { key } = cluster;
+    const { sets, risks } = await readHandover(session, cluster);
+    if (flags.dryRun) return dryRunResult(...risks);
+    await confirmHandover(session, risks, flags);
     const { warning } = await override(api, cluster, lift);
     const budgetKey = { ...key, name: budgetNameOf(key.name) };
     const budget = await api.find(podDisruptionBudgets, budgetKey);
     // A budget of that name without the label is the user's own.
     if (budget?.metadata.labels?.[disruptionGuardKey] !== undefined)
       await api.delete(podDisruptionBudgets, { ...budgetKey, uid: budget.metadata.uid });
+    // The guard is lifted whether or not the controller can be woken.
+    const failures = await Promise.all(
+      sets.map(async (set) => wakeController(session, set).then(() => undefined, messageOf)),
+    );
     const restore = sh`kubectl raft guard restore ${key.name} -n ${key.namespace}`;
     const done = `Guard lifted. Quorum is unprotected until you run \`${restore}\`.`;
-    return { verdict: 'healthy', message: [done, warning].filter(Boolean).join(' ') };
+    return { verdict: 'healthy', message: [done, ...failures, warning].filter(Boolean).join(' ') };
   });
 }
 

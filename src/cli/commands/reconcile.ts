@@ -1,4 +1,5 @@
-import { requestedAt, requestAnnotation } from '../../api/annotations.ts';
+import { requestAnnotation } from '../../api/annotations.ts';
+import { requestedAt } from '../../controller/cache/annotation-keys.ts';
 import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';

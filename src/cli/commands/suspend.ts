@@ -1,23 +1,48 @@
+import { rolloutPolicyName } from '../../api/disruption-guard.ts';
+import { releasesWhileSuspended } from '../../controller/cache/rollout-policy.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
+import { admissionPolicies } from '../../kube/resource.ts';
+import { confirmHandover, readHandover } from '../bypass/handover.ts';
+import type { HandoverFlags } from '../bypass/handover.ts';
 import { override } from '../change/ownership.ts';
-import { changeEach, conditionResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
+import { changeEach, conditionResult, dryRunResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
 import type { Selected, WaitFlags } from '../change/raft-clusters.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { at } from '../kube/api.ts';
+import { at, listAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
 const suspension = { id: 'suspend', path: ['spec', 'suspend'], value: true } as const;
 
-export async function suspend(session: Session, clusters: readonly Selected[]): Promise<Verdict> {
+export async function suspend(session: Session, clusters: readonly Selected[], flags: HandoverFlags): Promise<Verdict> {
   return changeEach(session, clusters, async (cluster) => {
+    const { risks, effect } = await effectOnRollouts(session, cluster);
+    if (flags.dryRun) return dryRunResult(...risks);
+    await confirmHandover(session, risks, flags);
     const { object, warning } = await override(session.api, cluster, suspension);
     const notes = [
       at(object, 'status', 'removal') !== undefined && 'A removal is in flight, and may still take effect.',
-      at(object, 'status', 'disruptionGuard') !== undefined && 'Its budget is frozen, and rollouts are not guarded.',
+      at(object, 'status', 'disruptionGuard') !== undefined && 'Its budget is frozen.',
+      effect,
       warning,
     ];
     return { verdict: 'healthy', message: ['Suspended.', ...notes.filter(Boolean)].join(' ') };
   });
+}
+
+/** The admission policy of an older operator releases the held pods. One that cannot be read may be that one. */
+async function effectOnRollouts(
+  session: Session,
+  cluster: Selected,
+): Promise<{ readonly risks: readonly string[]; readonly effect?: string }> {
+  if (listAt(cluster.object, 'status', 'disruptionGuard', 'heldPods').length === 0) return { risks: [] };
+  const policy = await session.api.find(admissionPolicies, { name: rolloutPolicyName }).catch(() => undefined);
+  if (policy && !releasesWhileSuspended(policy))
+    return { risks: [], effect: 'Rolling updates wait until you resume it.' };
+  const effect = policy
+    ? 'Rollouts are not guarded meanwhile, because the admission policy is older than this plugin.'
+    : 'Cannot read the admission policy. If that is missing or from version 0.3.0, rollouts are not guarded meanwhile.';
+  const { risks } = await readHandover(session, cluster);
+  return { risks: risks.length > 0 ? [effect, ...risks] : [], effect };
 }
 
 export async function resume(session: Session, clusters: readonly Selected[], flags: WaitFlags): Promise<Verdict> {

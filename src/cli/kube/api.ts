@@ -133,7 +133,7 @@ export class Api {
     object: Exact<Body, Patch<T>>,
     fieldManager: string,
   ): Promise<T> {
-    return this.#patch<T, Body>(resource, key, object, { fieldManager, isApply: true });
+    return this.#patch<T, Body>(resource, key, object, { fieldManager, type: 'apply' });
   }
 
   async #patch<T extends KubeObject, Body extends Patch<T>>(

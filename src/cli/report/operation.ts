@@ -27,7 +27,7 @@ export function operationOf(name: string, spec: RaftClusterSpec, status: RaftClu
   const guarded = status.conditions?.find(({ type }) => type === 'DisruptionGuarded');
   const state = guarded?.reason ?? (spec.disruptionGuard?.evictions === true ? 'pending' : 'off');
   const problem = guarded && needsAttention(guarded) && forPluginUsers(guarded.message, spec);
-  const heldPods = spec.suspend ? undefined : status.disruptionGuard?.heldPods;
+  const { heldPods } = status.disruptionGuard ?? {};
   return {
     raftCluster: name,
     mode: spec.removal.mode,

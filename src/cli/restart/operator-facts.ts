@@ -1,4 +1,5 @@
-import { isGuardLifted, requestedAt } from '../../api/annotations.ts';
+import { isGuardLifted } from '../../api/annotations.ts';
+import { requestedAt } from '../../controller/cache/annotation-keys.ts';
 import { projectCluster } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { readOwnBudget } from '../../controller/observe/own-budget.ts';

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { requestedAt } from '../../api/annotations.ts';
 import { clientPortTls } from '../../api/spec-admin.ts';
 import { placeholderType, stores } from '../../api/stores.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
@@ -15,6 +14,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { ConnectMessaging } from '../../ports/messaging.ts';
 import type { Drivers } from '../../stores/drivers.ts';
+import { requestedAt } from '../cache/annotation-keys.ts';
 import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { AdminAccess, isPerPodName } from './admin-access.ts';
 import type { CertificateWatch } from './certificate-watch.ts';

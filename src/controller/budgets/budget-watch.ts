@@ -1,11 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import { rolloutPolicyName } from '../../api/disruption-guard.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
-import { KubeError } from '../../kube/kube-error.ts';
-import { field } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
-import { admissionPolicies, admissionPolicyBindings, podDisruptionBudgets } from '../../kube/resource.ts';
+import { podDisruptionBudgets } from '../../kube/resource.ts';
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import type { BudgetFacts, KnownBudgets } from '../../membership/model/budget.ts';
@@ -17,6 +14,7 @@ import { scopeOf } from './budget-scope.ts';
 import type { BudgetScope } from './budget-scope.ts';
 import { describeRefusal, knownBudgets, projectBudget } from './budget.ts';
 import type { BudgetSource, CachedBudget } from './budget.ts';
+import { PolicyProbe } from './policy-probe.ts';
 import { PvcWatch } from './pvc-watch.ts';
 
 interface BudgetWatchOptions {
@@ -84,6 +82,7 @@ export class BudgetWatch implements BudgetSource {
       ...this.#pvcs.factsOf(namespace, pods),
       problem: message ?? budgets.problem,
       policyProblem: policy.problem,
+      isPolicyOutdated: policy.isOutdated,
     };
   }
 
@@ -123,63 +122,4 @@ export class BudgetWatch implements BudgetSource {
 function relevantIn(cached: CachedBudget): unknown {
   const { ownerUid, budget, selector, expectedPods, desiredHealthy, evictsUnready } = cached;
   return ownerUid === undefined ? [selector, expectedPods, desiredHealthy] : [budget, evictsUnready];
-}
-
-/** How long a result is used, in milliseconds. A problem is rechecked sooner, because a user may be fixing it. */
-const maxAge = { installed: 60_000, problem: 5000 };
-/** How long a result outlasts failed reads, in milliseconds. */
-const longestOutage = 180_000;
-
-const notEnforced =
-  `Rollouts are not protected, because the binding ${rolloutPolicyName} does not have the validation action Deny: ` +
-  'apply config/rbac-disruption again.';
-const missing =
-  `Rollouts are not protected, because the admission policy ${rolloutPolicyName} is not installed: apply ` +
-  'config/rbac-disruption, or set disruptionGuard.rollouts to true in the chart.';
-
-/** Whether the admission policy for rollouts is installed. One result serves all RaftClusters. */
-export class PolicyProbe {
-  readonly #client: Pick<KubeClient, 'get'>;
-  readonly #clock: Pick<Clock, 'now'>;
-  readonly #onChange: () => void;
-  #result: { readonly problem: string | undefined } | undefined;
-  #expiresAt = -Infinity;
-  #readAt = -Infinity;
-
-  constructor(client: Pick<KubeClient, 'get'>, clock: Pick<Clock, 'now'>, onChange: () => void) {
-    this.#client = client;
-    this.#clock = clock;
-    this.#onChange = onChange;
-  }
-
-  /** The last result, or undefined before the first. An expired one is renewed in the background. */
-  result(): { readonly problem: string | undefined } | undefined {
-    if (this.#clock.now().monotonic >= this.#expiresAt) void this.#renew();
-    return this.#result;
-  }
-
-  async #renew(): Promise<void> {
-    this.#expiresAt = Infinity;
-    const before = this.#result;
-    const problem = await this.#read();
-    this.#result = { problem };
-    this.#expiresAt = this.#clock.now().monotonic + (problem === undefined ? maxAge.installed : maxAge.problem);
-    if (!before || before.problem !== problem) this.#onChange();
-  }
-
-  async #read(): Promise<string | undefined> {
-    try {
-      await this.#client.get(admissionPolicies, { name: rolloutPolicyName });
-      const binding = await this.#client.get(admissionPolicyBindings, { name: rolloutPolicyName });
-      this.#readAt = this.#clock.now().monotonic;
-      const actions = field(field(binding, 'spec'), 'validationActions');
-      return Array.isArray(actions) && actions.includes('Deny') ? undefined : notEnforced;
-    } catch (thrown) {
-      const error = KubeError.from(thrown, `GET ${rolloutPolicyName}`);
-      if (error.code === 'notFound') return missing;
-      const isRecent = this.#clock.now().monotonic - this.#readAt < longestOutage;
-      if (error.code !== 'forbidden' && isRecent) return this.#result?.problem;
-      return `Rollouts may not be protected. ${describeRefusal('read their admission policy', 'rollouts', error)}`;
-    }
-  }
 }

@@ -18,7 +18,8 @@ type RequestOutcome =
   | 'lastEvacuation'
   | 'isWritingBudget'
   | 'refusedBudget'
-  | 'refusedEviction';
+  | 'refusedEviction'
+  | 'refusedWake';
 
 /**
  * The in-memory state of every RaftCluster, bound to its UID. Watch events cancel absence timers here immediately, so

@@ -1,7 +1,6 @@
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { DecodedRaftCluster } from '../../api/decode.ts';
 import { bypassKey } from '../../api/disruption-guard.ts';
-import { clipped } from '../../api/limits.ts';
 import { manualManager } from '../../api/manual-change.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { intern } from '../../api/recent-cache.ts';
@@ -10,6 +9,7 @@ import type { Identified, KubeObject } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
 import { parseTime } from '../../ports/wall-time.ts';
+import { bypassRequestOf } from './annotation-keys.ts';
 import { packLabels, selectorText } from './labels.ts';
 import { problemIn } from './pod-problem.ts';
 import { listIn, seedsIn, startupIn } from './pod-template.ts';
@@ -61,7 +61,7 @@ export function projectSet(object: k8s.StatefulSet): CachedSet {
   const template = field(spec, 'template');
   const startup = startupIn(field(template, 'spec'));
   const seeds = seedsIn(field(template, 'spec'));
-  const bypassRequests = [object, template].flatMap(bypassRequestOf);
+  const bypassRequests = [object, template].flatMap(bypassRequestIn);
   const strategyType = field(strategy, 'type');
   const release = releaseIn(object.metadata);
   return {
@@ -97,9 +97,8 @@ export function projectSet(object: k8s.StatefulSet): CachedSet {
   };
 }
 
-function bypassRequestOf(object: k8s.StatefulSet | k8s.PodTemplate | undefined): string | [] {
-  const value = textOr(field(field(field(object, 'metadata'), 'annotations'), bypassKey), undefined);
-  return value === undefined ? [] : clipped(value);
+function bypassRequestIn(object: k8s.StatefulSet | k8s.PodTemplate | undefined): string | [] {
+  return bypassRequestOf(textOr(field(field(field(object, 'metadata'), 'annotations'), bypassKey), undefined)) ?? [];
 }
 
 /** Without `isDataOnPvc`, every `emptyDir` is taken to hold data. */
@@ -119,6 +118,7 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
   const stopped = stoppedContainers(object);
   const problem = problemIn(field(object, 'status'));
   const startedAt = latestStart(field(object, 'status'));
+  const startingSince = startingSinceOf(field(object, 'status'), startedAt);
   const subdomain = field(field(object, 'spec'), 'subdomain');
   return {
     name,
@@ -141,6 +141,7 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
     ...(startedAt > 0 && { startedAt }),
+    ...(startingSince !== undefined && { startingSince }),
   };
 }
 
@@ -148,6 +149,14 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
 function latestStart(status: k8s.PodStatus | undefined): number {
   const running = listIn(field(status, 'containerStatuses')).map((each) => field(field(each, 'state'), 'running'));
   return Math.max(0, ...running.map((each) => timeOf(field(each, 'startedAt')) ?? 0));
+}
+
+/** See `PodFacts.startingSince`. */
+function startingSinceOf(status: k8s.PodStatus | undefined, startedAt: number): number | undefined {
+  const ready = listIn(field(status, 'conditions')).find((each) => field(each, 'type') === 'Ready');
+  const unreadySince = field(ready, 'status') === 'True' ? undefined : timeOf(field(ready, 'lastTransitionTime'));
+  if (unreadySince === undefined || startedAt === 0) return unreadySince;
+  return unreadySince <= startedAt ? startedAt : undefined;
 }
 
 function hasEmptyDir(podSpec: k8s.PodSpec | undefined): boolean {

@@ -1,4 +1,4 @@
-import { isGuardLifted, requestedAt } from '../../api/annotations.ts';
+import { isGuardLifted } from '../../api/annotations.ts';
 import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../membership/assess/absences.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import { asNamed } from '../../membership/model/identity.ts';
@@ -9,6 +9,7 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { withPodNames } from '../../membership/views/anonymous-members.ts';
 import { withoutExternal } from '../../membership/views/external-members.ts';
+import { requestedAt } from '../cache/annotation-keys.ts';
 import type { Caches } from '../cache/caches.ts';
 import type { CachedCluster } from '../cache/projections.ts';
 

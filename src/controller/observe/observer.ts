@@ -1,4 +1,3 @@
-import { requestedAt } from '../../api/annotations.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
@@ -21,6 +20,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
 import { usesBudgets } from '../budgets/budget.ts';
 import type { BudgetSource } from '../budgets/budget.ts';
+import { requestedAt } from '../cache/annotation-keys.ts';
 import type { Caches } from '../cache/caches.ts';
 import { isSameAfterPoll, isSameSpec, StaleReadError } from '../cache/changes.ts';
 import { isReadable, projectCluster, projectPod, projectSet } from '../cache/projections.ts';

@@ -6,6 +6,7 @@ import type { Reason } from '../../api/reasons.ts';
 import type { EventNote } from '../../kube/event-object.ts';
 import { matchesEntry } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';
+import { guardFailed, rolloutsHandedOver } from './guard-events.ts';
 
 /** An event without the reference to its RaftCluster. */
 interface StatusEvent extends Omit<EventNote, 'regarding'> {
@@ -30,6 +31,7 @@ export function statusEventsBetween(before: RaftClusterStatus, after: RaftCluste
     ...conditionsChanged(before, after),
     ...marginChanged(before, after),
     ...guardFailed(before, after),
+    ...rolloutsHandedOver(before, after),
     ...toleranceLost(before, after),
     ...tokenExpiring(before, after),
     ...certificatesDue(before, after),
@@ -175,15 +177,6 @@ function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): rea
   return isOver || is.reason === 'VoterNotLive'
     ? [{ type: 'Normal', reason: is.reason, action, note: is.message }]
     : [];
-}
-
-/** Reports a disruption guard that protects less than the spec requests. Every new guard is briefly pending. */
-function guardFailed(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
-  const [was, is] = [before, after].map(({ conditions }) =>
-    conditions?.find(({ type }) => type === 'DisruptionGuarded'),
-  );
-  if (is?.status !== 'False' || is.reason === was?.reason || is.reason === 'BudgetPending') return [];
-  return [{ type: 'Warning', reason: is.reason, action: 'Observe', note: is.message }];
 }
 
 function tokenExpiring(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {

@@ -4,7 +4,7 @@ import type { Context } from '../state/context.ts';
 import { sizeToKeep } from '../views/size.ts';
 
 /** Milliseconds after its start in which a pod is expected to join. */
-const joinWindow = 30_000;
+export const joinWindow = 30_000;
 
 /**
  * The replicas without the last pods that are not members. Dropping those costs no vote, whatever the margin. `members`

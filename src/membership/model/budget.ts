@@ -59,6 +59,8 @@ export interface KnownBudgets {
   readonly problem?: string | undefined;
   /** Why the admission policy for rollouts cannot be relied on, as a sentence. */
   readonly policyProblem?: string | undefined;
+  /** That policy holds no pod of a suspended RaftCluster, as up to version 0.3.0. */
+  readonly isPolicyOutdated?: boolean | undefined;
 }
 
 /** An undefined budget means that none exists. */

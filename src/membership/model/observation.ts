@@ -195,6 +195,8 @@ export interface PodFacts extends Placement {
   readonly problem?: string;
   /** When its newest running container started, in wall milliseconds of the node. No removal depends on it. */
   readonly startedAt?: number;
+  /** Since when it has been starting, if it has not been Ready since, in wall milliseconds of the node. No removal depends on it. */
+  readonly startingSince?: number;
 }
 
 /** What decisions must know about a store, apart from its responses. Times are in milliseconds. */

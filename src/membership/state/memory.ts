@@ -49,6 +49,8 @@ export interface Memory {
   /** The last write of the PodDisruptionBudget failed. */
   readonly refusedBudget?: RefusedRequest | undefined;
   readonly refusedEviction?: RefusedRequest | undefined;
+  /** The controller of this StatefulSet could not be woken. `at` is the first failure, in wall milliseconds. */
+  readonly refusedWake?: { readonly set: string; readonly cause: string; readonly at: number } | undefined;
   /** Since when each pod has been failing, by pod and symptom. Only with guarded rollouts. */
   readonly failingSince?: ReadonlyMap<string, number> | undefined;
   /** The UID of the broken pod that may be evicted outside the budget. */

@@ -59,7 +59,7 @@ export function renderStatus(
     ...disksAfter(context),
     ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
     ...recordsAfter(context),
-    conditions: renderConditions({ context, assessments, absentees, setRows, scaling }, guard.finding),
+    conditions: renderConditions({ context, assessments, absentees, setRows, scaling }, guard),
   };
 }
 

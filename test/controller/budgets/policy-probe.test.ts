@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { PolicyProbe } from '../../../src/controller/budgets/budget-watch.ts';
+import { PolicyProbe } from '../../../src/controller/budgets/policy-probe.ts';
 import type { KubeClient } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { Resource } from '../../../src/kube/resource.ts';
@@ -8,14 +8,20 @@ import { ManualClock } from '../../kube/manual-clock.ts';
 
 function probing() {
   const clock = new ManualClock();
-  const state = { failures: new Map<string, KubeError>(), requests: 0, changes: 0, validationActions: ['Deny'] };
+  const state = {
+    failures: new Map<string, KubeError>(),
+    requests: 0,
+    changes: 0,
+    validationActions: ['Deny'],
+    matchConditions: [{ name: 'requested' }],
+  };
   const get = async ({ plural }: Resource) => {
     state.requests++;
     const failure = state.failures.get(plural);
     if (failure) throw failure;
     return {
       metadata: { name: 'policy', uid: 'uid', resourceVersion: '1' },
-      spec: { validationActions: state.validationActions },
+      spec: { validationActions: state.validationActions, matchConditions: state.matchConditions },
     };
   };
   const probe = new PolicyProbe({ get } as Pick<KubeClient, 'get'>, clock, () => state.changes++);
@@ -45,6 +51,12 @@ test('a binding that does not deny protects nothing', async () => {
   const { state, after } = probing();
   state.validationActions = ['Warn'];
   expect((await after(0))?.problem).toContain('does not have the validation action Deny');
+});
+
+test('the policy of version 0.3.0 is recognised, and is no problem', async () => {
+  const { state, after } = probing();
+  state.matchConditions.push({ name: 'not-suspended' });
+  expect(await after(0)).toEqual({ problem: undefined, isOutdated: true });
 });
 
 test('an outage of three minutes ends the last result', async () => {

@@ -2,10 +2,10 @@ import type { Writable } from '../../../src/kube/body.ts';
 import type { CallOptions, ObjectKey } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
-import type { Resource } from '../../../src/kube/resource.ts';
+import type { Resource, Target } from '../../../src/kube/resource.ts';
 
 export interface Call {
-  readonly verb: 'get' | 'create' | 'update' | 'delete';
+  readonly verb: 'get' | 'create' | 'update' | 'patch' | 'delete';
   readonly resource: string;
   readonly name: string;
 }
@@ -106,6 +106,17 @@ export class FakeKube {
   async delete({ plural }: Resource, { name }: ObjectKey, options: CallOptions = {}): Promise<void> {
     await this.#serve({ verb: 'delete', resource: plural, name }, options);
     this.remove(plural, name);
+  }
+
+  /** Only records the request. */
+  async patch<T extends KubeObject>(
+    { plural }: Resource<T>,
+    { name, subresource }: ObjectKey & Pick<Target, 'subresource'>,
+    _patch: unknown,
+    options: CallOptions = {},
+  ): Promise<T> {
+    await this.#serve({ verb: 'patch', resource: [plural, subresource ?? []].flat().join('/'), name }, options);
+    return this.peek(plural, name) as T;
   }
 
   /** Only records the request. */

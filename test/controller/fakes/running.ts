@@ -25,7 +25,17 @@ export function running(
     closeBudgetOnChange: async (key: string) => world.reconciler.closeBudgetOnChange(key),
     startAbsenceTimers: (key: string): boolean => world.reconciler.startAbsenceTimers(key),
   };
-  const controller = new Controller({ queue, reconciler, clock, logs, metrics, caches, memories, statuses });
+  const controller = new Controller({
+    queue,
+    reconciler,
+    waker: world.waker,
+    clock,
+    logs,
+    metrics,
+    caches,
+    memories,
+    statuses,
+  });
   const ended = controller.run(stop.signal);
   const next = async (within = 0): Promise<readonly string[]> => {
     await clock.advance(within);

@@ -6,6 +6,7 @@ import { clusterSamples, RemovalCounts } from '../../../src/controller/report/cl
 import { Controller } from '../../../src/controller/controller.ts';
 import { measuredDriver } from '../../../src/controller/admin/measured-driver.ts';
 import { MemoryStore } from '../../../src/controller/cache/memory-store.ts';
+import { ControllerWaker } from '../../../src/controller/execute/controller-waker.ts';
 import { Observer } from '../../../src/controller/observe/observer.ts';
 import { ReconcileLogs } from '../../../src/controller/report/reconcile-logs.ts';
 import { projectCluster, projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
@@ -88,6 +89,7 @@ export class World {
     budgets: this.budgets,
   });
   readonly reconciler: Reconciler;
+  readonly waker: ControllerWaker;
   readonly controller: Controller;
 
   constructor() {
@@ -108,10 +110,21 @@ export class World {
       holder: 'me',
       isLeading: () => this.leading,
     });
+    this.waker = new ControllerWaker({
+      client,
+      caches,
+      memories,
+      clock,
+      logs,
+      stopping: this.stopping.signal,
+      isLeading: () => this.leading,
+      requeue: (name) => void this.requeued.push(name),
+    });
     const queue = new WorkQueue(clock, random, metrics);
     this.controller = new Controller({
       queue,
       reconciler: this.reconciler,
+      waker: this.waker,
       caches,
       memories,
       statuses,

@@ -42,7 +42,8 @@ test.each(Object.entries(sources))('%s reaches the status and events as plain te
     const world = worldWith(text);
     for (let times = 0; times < 3; times++) await world.reconcile().catch(() => {});
     const shown = stringsIn([world.status(), world.events]).join(' ');
-    expect(shown).toContain('mark');
+    // An annotation that cannot be shown is replaced by its digest.
+    expect(shown).toMatch(/mark|sha256:/);
     expect(shown).not.toMatch(control);
     const writes = world.kube.count('update', 'raftclusters');
     await world.reconcile().catch(() => {});
@@ -59,7 +60,7 @@ test('a request with control characters counts as handled, so that the cluster c
   });
   world.apply(raftCluster({ metadata: { annotations: { [requestAnnotation]: 'now\x1B[2J' } } }));
   for (let times = 0; times < 3; times++) await world.clock.advance(await world.reconcile());
-  expect(world.status().lastHandledReconcileAt).toBe('now\uFFFD[2J');
+  expect(world.status().lastHandledReconcileAt).toMatch(/^sha256:/);
   expect(rechecks).toHaveLength(1);
 });
 

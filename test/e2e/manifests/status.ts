@@ -137,7 +137,14 @@ export const fullStatus: Change = {
     evictionsAllowed: 1,
     heldPods: ['arc-0'],
     releasedPods: [{ name: 'arc-0', uid: '6a1f0b52-8c56-4a0c-9a8f-1f7e9d1c2b3a', whileStopped: true }],
-    rollouts: [{ statefulSet: 'arc', revision: 'arc-6d5c9f7b8', bypassRisk: 'The pods form more than one cluster.' }],
+    rollouts: [
+      {
+        statefulSet: 'arc',
+        revision: 'arc-6d5c9f7b8',
+        bypassRisk: 'The pods form more than one cluster.',
+        quorumRisk: 'Kubernetes would stop pod arc-2 next.',
+      },
+    ],
     bypasses: [{ statefulSet: 'arc', request: now, revision: 'arc-6d5c9f7b8' }],
   },
   deletionGuard: { persistentVolumeClaims: ['data-arc-0'], pods: ['arc-0'] },

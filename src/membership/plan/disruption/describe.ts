@@ -11,11 +11,12 @@ import { desiredPodsOf, isDesired } from '../../model/observation.ts';
 import type { Finding } from '../../model/records.ts';
 import { scaleCommand } from '../../model/scale-command.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
-import { joiningPods, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
+import { joiningPods, neededForQuorum, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
+import { failedStarts } from './budget/failed-starts.ts';
 import { evictionsAllowed, isReady, isVoter, runningPod, votingSets } from './budget/guard-context.ts';
 import type { GuardContext } from './budget/guard-context.ts';
 import { outdatedPods } from './budget/outdated-pods.ts';
-import { liftAdvice, plainLiftAdvice } from './guard-state.ts';
+import { describeRefusedWake, liftAdvice, plainLiftAdvice } from './guard-state.ts';
 import type { Enabled } from './guard-state.ts';
 import { describeBypass, describeOnDelete, describeOverrides, describeRollout } from './rollout/describe-rollout.ts';
 import type { RolloutPlan } from './rollout/rollout.ts';
@@ -54,6 +55,7 @@ export function describeGuard(situation: Situation, guarded: GuardContext, { bud
   const bypass = describeBypass(guarded);
   const isRollingOut = rollout?.next !== undefined;
   const details = [
+    describeRefusedWake(guarded.context),
     ...(rollout ? describeRollout(rollout) : []),
     `${name} ${effectOf(stored, allowed, guarded)}`,
     ...(allowed > 0 ? [] : [describeDeletingPvcs(facts), ...whyBlocked(guarded)]),
@@ -137,6 +139,8 @@ function whyBlocked(guarded: GuardContext): readonly Sentence[] {
     listed(`Scaled away, but counted toward quorum until removed${remedy}`, missingWhere('scaledAway')),
     listed('Counted toward quorum, but not known to run in any pod of spec.members', missingWhere('elsewhere')),
     describeLagging(guarded),
+    desiredBudget.pods.size > neededForQuorum(guarded) &&
+      listed('An evicted pod may not come back, because these pods have not', failedStarts(guarded)),
     ...describeJoining(guarded),
     guard.spareVoters > 0 && `spec.disruptionGuard.spareVoters is ${guard.spareVoters}: lower it, or add voters.`,
     raft.voters.length + joiningPods(guarded).length < 3 && addVoters,

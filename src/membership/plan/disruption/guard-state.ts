@@ -1,7 +1,9 @@
-import { budgetNameOf, liftCommand } from '../../../api/disruption-guard.ts';
+import { wakeCommand } from '../../../api/annotations.ts';
+import { budgetNameOf, liftCommand, uncheckedRisk } from '../../../api/disruption-guard.ts';
 import { limits } from '../../../api/limits.ts';
 import type { RaftClusterStatus } from '../../../api/raftcluster.ts';
 import { sh } from '../../../api/shell.ts';
+import { formatMilliTime } from '../../../ports/wall-time.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
 import { dataPolicyOf } from '../../data/policies.ts';
@@ -15,7 +17,8 @@ import type { Context } from '../../state/context.ts';
 import { quorumOf } from '../../views/quorum.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { bypassedPods, bypassesOf } from './budget/bypass.ts';
-import { evictionsAllowed, isVoter } from './budget/guard-context.ts';
+import { evictionsAllowed, isVoter, knownSets } from './budget/guard-context.ts';
+import { outdatedPods } from './budget/outdated-pods.ts';
 import { podsOfMembers, protectedPods } from './budget/protected-pods.ts';
 import type { RolloutPlan } from './rollout/rollout.ts';
 
@@ -23,6 +26,8 @@ import type { RolloutPlan } from './rollout/rollout.ts';
 export interface GuardReport {
   /** The `DisruptionGuarded` condition. */
   readonly finding: Finding | undefined;
+  /** The `Stalled` condition, if a rollout needs a user. */
+  readonly stalled?: Finding | undefined;
   readonly status: RaftClusterStatus['disruptionGuard'];
   /** Tightens or withdraws the budget. It needs no confirmation, and is written before the status. */
   readonly change?: BudgetChange | undefined;
@@ -41,7 +46,9 @@ export interface Enabled {
 /** `inactive`: nothing is protected. `frozen`: pods may be protected, but the budget cannot be maintained. */
 type GuardState = Enabled | { readonly kind: 'inactive' | 'frozen'; readonly report: GuardReport };
 
-type Inputs = Pick<Context, 'facts' | 'settings' | 'traits'>;
+type Rollouts = Pick<RolloutPlan, 'releasedPods' | 'rollouts'>;
+
+type Inputs = Pick<Context, 'facts' | 'settings' | 'traits' | 'memory'>;
 
 /** Whether the operator may maintain a budget at all. `canTakeOver` says whether it could create one now. */
 export function guardState(
@@ -52,15 +59,19 @@ export function guardState(
   const { facts, settings } = context;
   const { budgets, cluster } = facts;
   const { disruptionGuard: guard, namespace } = settings;
-  if (!guard) return withdrawn(undefined, facts);
+  const asleep = describeRefusedWake(context);
+  if (!guard) {
+    if (asleep === undefined) return withdrawn(undefined, facts);
+    return withdrawn({ status: 'False', reason: 'RolloutsUnprotected', message: `The guard is off. ${asleep}` }, facts);
+  }
   if (cluster.isGuardLifted === true) {
     const restore = sh`kubectl raft guard restore ${cluster.name} -n ${namespace}`;
-    const message = `The guard was lifted by an annotation. To enable it again: ${restore}`;
+    const message = sentences('The guard was lifted by an annotation.', asleep, `To enable it again: ${restore}`);
     return withdrawn({ status: 'False', reason: 'GuardLifted', message }, facts);
   }
   const status = keptStatus(members, facts, settings);
   const failed = (reason: 'BudgetUnavailable' | 'BudgetConflict', cause: string): GuardState => {
-    const message = status ? `${cause} ${stillHeld(guard)} ${liftAdvice(facts, settings)}` : cause;
+    const message = status ? sentences(cause, stillHeld(guard), asleep, liftAdvice(facts, settings)) : cause;
     return { kind: status ? 'frozen' : 'inactive', report: { finding: { status: 'False', reason, message }, status } };
   };
   if (!budgets) {
@@ -78,17 +89,38 @@ export function guardState(
   return conflict === undefined || state.isActive ? { ...state, conflict } : failed('BudgetConflict', conflict);
 }
 
-/**
- * A suspended RaftCluster keeps its budget as it is, unless the guard is turned off. The admission policy ignores its held pods,
- * and holds them again from the moment it is resumed.
- */
+/** A suspended RaftCluster keeps its budget and its held pods, as if the operator were down, unless the guard is turned off. */
 export function suspendedGuard(members: readonly Member[], context: Inputs): GuardReport {
   const { facts, settings } = context;
   const state = guardState(members, context, () => false);
   if (state.kind !== 'enabled') return state.report;
-  const frozen = state.budgets.own ? ` The PodDisruptionBudget stays as it is. ${liftAdvice(facts, settings)}` : '';
-  const message = `Rollouts are not guarded, and live voters are not tracked, while spec.suspend is true.${frozen}`;
+  const message = sentences(
+    'Live voters are not tracked while spec.suspend is true.',
+    describeRefusedWake(context),
+    state.guard.rollouts && state.isActive ? suspendedRollouts(state.budgets, context) : undefined,
+    state.budgets.own && `The PodDisruptionBudget stays as it is. ${liftAdvice(facts, settings)}`,
+  );
   return { finding: { status: 'Unknown', reason: 'Suspended', message }, status: keptStatus(members, facts, settings) };
+}
+
+function suspendedRollouts({ policyProblem, isPolicyOutdated }: KnownBudgets, { facts, settings }: Inputs): string {
+  if (policyProblem !== undefined) return policyProblem;
+  if (isPolicyOutdated === true)
+    return 'Rollouts are not guarded, because the admission policy is older than the operator: apply config/rbac-disruption.';
+  const resume = sh`kubectl raft resume ${facts.cluster.name} -n ${settings.namespace}`;
+  return `Rolling updates wait until you run \`${resume}\`.`;
+}
+
+/** Undefined unless the controller has work that the guard allows, and the operator has failed to wake it. */
+export function describeRefusedWake({ memory, settings }: Pick<Context, 'memory' | 'settings'>): string | undefined {
+  if (!memory.refusedWake) return undefined;
+  const { set, cause, at } = memory.refusedWake;
+  const command = wakeCommand(set, settings.namespace, formatMilliTime(at));
+  return `Kubernetes may take 17 minutes to retry a pod that is no longer held. To make it retry now, run \`${command}\`. ${cause}`;
+}
+
+function sentences(...parts: readonly (string | undefined)[]): string {
+  return parts.filter(Boolean).join(' ');
 }
 
 /** The pods that the StatefulSet controller may not delete: every pod that the status or the budget has protected, and the voters. */
@@ -102,7 +134,7 @@ export function statusOf(
   stored: Budget | undefined,
   held: readonly string[],
   context: Pick<Context, 'facts' | 'settings'>,
-  rollout?: RolloutPlan,
+  rollout: Rollouts | undefined,
 ): NonNullable<GuardReport['status']> {
   const { facts, settings } = context;
   const budget = stored ?? { pods: new Map(held.map((pod) => [pod, ''])), minAvailable: 0, labels: '' };
@@ -115,7 +147,7 @@ export function statusOf(
 }
 
 /** A bypass needs neither the store nor the budget, so it also works without a `plan`. */
-function rolloutStatus(context: Pick<Context, 'facts' | 'settings'>, plan: RolloutPlan | undefined) {
+function rolloutStatus(context: Pick<Context, 'facts' | 'settings'>, plan: Rollouts | undefined) {
   const { releasedPods: stopped = [], rollouts = [] } = plan ?? {};
   const bypasses = bypassesOf(context);
   const releasedPods = [
@@ -146,9 +178,18 @@ export function plainLiftAdvice({ cluster }: Pick<Facts, 'cluster'>, { namespace
 /** The status of a guard that has been active. While budgets cannot be read, its numbers are the last known ones. */
 function keptStatus(members: readonly Member[], facts: Facts, settings: Settings): GuardReport['status'] {
   const [own, before] = [ownBudget(facts), facts.cluster.status.disruptionGuard];
-  const status = statusOf(own, heldPods(members, facts, settings), { facts, settings });
+  const held = heldPods(members, facts, settings);
+  const status = statusOf(own, held, { facts, settings }, uncheckedRollouts(held, facts, settings));
   if (facts.budgets?.kind === 'known') return own || before ? status : undefined;
   return before && { ...status, minAvailable: before.minAvailable, evictionsAllowed: before.evictionsAllowed };
+}
+
+/** Without a plan nothing is known of a rollout, and whoever hands it to Kubernetes has to be warned. */
+function uncheckedRollouts(held: readonly string[], facts: Facts, settings: Settings): Rollouts {
+  const rollouts = knownSets({ facts, settings })
+    .filter((set) => set.strategy !== 'OnDelete' && outdatedPods(set, facts).some(({ pod }) => held.includes(pod.name)))
+    .map((set) => ({ statefulSet: set.name, revision: String(set.revision), bypassRisk: uncheckedRisk(set) }));
+  return { rollouts };
 }
 
 function stillHeld({ rollouts }: GuardSettings): string {

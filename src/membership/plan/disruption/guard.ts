@@ -14,6 +14,7 @@ import { charge } from './budget/reservation.ts';
 import { describeGuard } from './describe.ts';
 import { guardState, heldPods, statusOf } from './guard-state.ts';
 import type { Enabled, GuardReport } from './guard-state.ts';
+import { describeOverdue } from './rollout/describe-rollout.ts';
 import { planRollout } from './rollout/rollout.ts';
 import type { RolloutPlan } from './rollout/rollout.ts';
 
@@ -71,6 +72,7 @@ function maintain(observed: GuardContext, state: Enabled, step: Action | undefin
   const refusedBudget = isPaused || writes.change || writes.update ? memory.refusedBudget : undefined;
   const report = (stored: Budget | undefined, failure?: string): GuardReport => ({
     finding: describeGuard({ stored, safe: writes.safe, failure, rollout }, guarded, state),
+    stalled: rollout && describeOverdue(rollout),
     status: stored || held.length > 0 ? statusOf(stored, held, context, rollout) : undefined,
   });
   const current = {

@@ -7,22 +7,18 @@ import { quorumHealth, readiness, scaleDownSafety } from './health.ts';
 import { membersSync } from './members-sync.ts';
 import { disksUnseen, memberStuck, reconciliation, removalBlocked, stall } from './progress.ts';
 import type { Context } from '../../state/context.ts';
+import type { GuardReport } from '../../plan/disruption/guard-state.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Finding } from '../../model/records.ts';
 
-export function renderConditions(findings: Findings, guard: Finding | undefined): Condition[] {
+export function renderConditions(findings: Findings, guard: GuardReport): Condition[] {
   const { context } = findings;
   const health = quorumHealth(findings);
   const failing = stall(context);
   const ongoing = failing
     ? undefined
     : (overdue(findings.scaling) ?? reconciliation(findings) ?? resizing(findings.scaling));
-  // An unreachable size needs a user's attention, but the cluster is still Ready.
-  const isStuck =
-    ongoing !== undefined && (ongoing.reason === 'ScalingBlocked' || ongoing.reason === 'ScalingOverruled');
-  const [reconciling, stalled] = isStuck
-    ? [undefined, ongoing]
-    : [ongoing, failing ?? (ongoing ? undefined : (memberStuck(findings) ?? disksUnseen(context)))];
+  const { reconciling, stalled } = failing ? { stalled: failing } : progressOf(ongoing, findings, guard);
   const found: Record<ConditionType, Finding | undefined> = {
     Ready: readiness(findings, { health, stalled: failing, reconciling: ongoing }),
     QuorumHealthy: health,
@@ -31,7 +27,7 @@ export function renderConditions(findings: Findings, guard: Finding | undefined)
     RemovalBlocked: removalBlocked(findings),
     Scaled: findings.scaling?.finding,
     SizeContested: findings.scaling?.contested,
-    DisruptionGuarded: guard,
+    DisruptionGuarded: guard.finding,
     Reconciling: reconciling,
     Stalled: stalled,
     Suspended: undefined,
@@ -44,6 +40,18 @@ export function renderConditions(findings: Findings, guard: Finding | undefined)
       return finding && withTransitionTime(before, stateOf(type, finding, facts), formatTime(now.wall));
     })
     .filter((condition) => condition !== undefined);
+}
+
+/** At most one of the two conditions. An unreachable size or an overdue rollout needs a user, but the cluster is still Ready. */
+function progressOf(
+  ongoing: Finding | undefined,
+  findings: Findings,
+  guard: GuardReport,
+): { readonly reconciling?: Finding; readonly stalled?: Finding | undefined } {
+  if (ongoing?.reason === 'ScalingBlocked' || ongoing?.reason === 'ScalingOverruled') return { stalled: ongoing };
+  // Whatever is ongoing may be waiting for that rollout.
+  if (ongoing) return guard.stalled ? { stalled: guard.stalled } : { reconciling: ongoing };
+  return { stalled: memberStuck(findings) ?? disksUnseen(findings.context) ?? guard.stalled };
 }
 
 /** A member that waits for its pod to be deleted is part of the wait, and must not hide that scaling has stalled. */

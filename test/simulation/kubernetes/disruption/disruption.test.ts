@@ -132,7 +132,7 @@ test('the StatefulSet controller retries a held deletion with backoff, and at on
   const held = uid();
   users.restart(arc);
   await harness.pass(700_000);
-  users.suspend(arc, true);
+  users.editCluster(arc, (spec) => ({ ...spec, disruptionGuard: undefined }));
   await harness.pass(60_000);
   expect(uid()).toBe(held);
   users.setPartition(arc, 1);

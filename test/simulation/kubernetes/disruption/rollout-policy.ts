@@ -55,7 +55,7 @@ function releases({ status }: ClusterObject, pod: PodObject): boolean {
 }
 
 export function holdsRollouts(cluster: ClusterObject): boolean {
-  return guardsEvictions(cluster) && cluster.spec.disruptionGuard?.rollouts === true && !cluster.spec.suspend;
+  return guardsEvictions(cluster) && cluster.spec.disruptionGuard?.rollouts === true;
 }
 
 /** Whether the RaftCluster enables the guard, and is neither lifted nor being deleted. */

@@ -199,8 +199,8 @@ const vetoDefects = [
   }),
   defect('bypass follows the template', 'the annotation stays in manifests', '59a', {
     file: bypass,
-    find: '? record : ended',
-    replace: '? record : { ...ended, revision: set.revision }',
+    find: 'request } : ended',
+    replace: 'request } : { ...ended, revision: set.revision }',
   }),
   defect(
     'bypass returns with its revision',
@@ -208,8 +208,8 @@ const vetoDefects = [
     '59b',
     {
       file: bypass,
-      find: '? record : ended',
-      replace: '? record : record',
+      find: 'request } : ended',
+      replace: 'request } : record',
     },
     {
       file: bypass,

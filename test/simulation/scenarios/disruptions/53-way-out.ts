@@ -51,13 +51,14 @@ const suspended = guarded(
     stage.users.suspend(cluster, true);
     await guard.shows('Suspended', /./, 'Unknown');
     stage.users.restart(stage.world.set('arc'));
-    await rollsOut(stage, guard);
-    await stage.pass(30_000);
+    await guard.expectKept(...ids(3));
     stage.pods.hold('arc-2');
     await guard.expectEvicted('arc-2');
     await guard.expectRefused('arc-1');
     stage.users.editCluster(cluster, (spec) => ({ ...spec, disruptionGuard: undefined }));
     await stage.until('the budget to be deleted', () => hasNoBudget(stage));
+    stage.pods.release('arc-2');
+    await rollsOut(stage, guard);
   },
 );
 

@@ -22,8 +22,9 @@ export function bypassesOf({ facts, settings }: Inputs): Bypass[] {
       const ended = { statefulSet: set.name, request };
       // An annotation that predates the guard may have been meant for any revision.
       if (heldPods === undefined) return ended;
-      const record = recorded.find((each) => each.request === request);
-      if (record) return record.revision === set.revision ? record : ended;
+      // Version 0.3.0 recorded a final line break as a space.
+      const record = recorded.find((each) => each.request.trim() === request);
+      if (record) return record.revision === set.revision ? { ...record, request } : ended;
       return isObserved(set) ? { ...ended, revision: set.revision } : [];
     });
   });

@@ -12,6 +12,7 @@ import { lastingProblemOf } from '../../../state/replica-problems.ts';
 import { quorumOf } from '../../../views/quorum.ts';
 import { deletingPvcsOf, keepsVolumes } from '../../../views/volumes.ts';
 import { bypassedPods } from './bypass.ts';
+import { failedStarts } from './failed-starts.ts';
 import { isDown, isVoter, runningPod, votingSets } from './guard-context.ts';
 import type { GuardContext } from './guard-context.ts';
 import { isScaledAway, podsOfMembers } from './protected-pods.ts';
@@ -63,11 +64,26 @@ function mostEvictions(pods: Budget['pods'], cluster: ClusterAssessment): number
   if (pods.keys().some((pod) => deletingPvcsOf(pod, context.facts)?.length)) return 0;
   // The StatefulSet controller may delete a voter at any moment, and consults no budget.
   if (bypassedPods(context).length > 0) return 0;
+  return Math.min(mostForReplicas(pods, cluster), mostBesideFailedStarts(pods, cluster));
+}
+
+function mostForReplicas(pods: Budget['pods'], cluster: ClusterAssessment): number {
+  const { context } = cluster;
   const policy = dataPolicyOf(context);
   if (!policy.sparesOneVoter) return pods.size;
   if (policy.impairedVoters(context).length > 0) return 0;
   // A joining pod may take on replicas before it is selected.
   return joiningPods(cluster).length > 0 ? 0 : 1;
+}
+
+/**
+ * As `maxUnavailable: 1`, with the failed pod as the one. If that is a live voter it is selected and not Ready, so Kubernetes
+ * counts it, and still lets it be evicted.
+ */
+function mostBesideFailedStarts(pods: Budget['pods'], cluster: ClusterAssessment): number {
+  const failed = failedStarts(cluster);
+  if (failed.length === 0) return pods.size;
+  return pods.size === cluster.context.raft.voters.length && failed.every((pod) => pods.has(pod)) ? 1 : 0;
 }
 
 /** The number of live voters that must stay available. */

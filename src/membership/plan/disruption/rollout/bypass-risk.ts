@@ -1,3 +1,6 @@
+import type { HandoverRisk } from '../../../../api/disruption-guard.ts';
+import { clipped } from '../../../../api/limits.ts';
+import { counted } from '../../../../api/text.ts';
 import { firstFailure } from '../../../model/check.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
@@ -6,12 +9,42 @@ import { isReady, runningPods, votingSets } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { lacksPvc } from './controller-checks.ts';
+import { dueReplacements } from './controller-work.ts';
 import { dataChecks, describeVolatile, keepsNoData } from './data-checks.ts';
 import { failedBesideQuorum, severity, severityOf } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
-import { seedRemains } from './stop-rule.ts';
+import { replicasRemain, seedRemains } from './stop-rule.ts';
 
-// What the StatefulSet controller would do with a rollout. Only advice and confirmations depend on it.
+// What the StatefulSet controller would do with a rollout. Only advice, confirmations and warnings depend on it.
+
+/** Judges every way in which the guard steps aside: a bypass, its annotation, a lift and an edit of the spec. */
+export function handoverRisk(set: SetFacts, rolling: RolloutContext): HandoverRisk {
+  const steps = outdatedPods(set, rolling.context.facts);
+  const bypassRisk = dataRiskOf(steps, rolling) ?? outageRiskOf(steps, rolling);
+  if (bypassRisk !== undefined) return { bypassRisk: clipped(bypassRisk) };
+  const quorumRisk = quorumRiskOf(set, rolling);
+  return quorumRisk === undefined ? {} : { quorumRisk: clipped(quorumRisk) };
+}
+
+/** The controller goes by readiness, and rolls out every StatefulSet at once. */
+function quorumRiskOf(set: SetFacts, rolling: RolloutContext): string | undefined {
+  const { facts } = rolling.context;
+  const running = (each: SetFacts) =>
+    dueReplacements(each, facts).filter(({ name }) => severityOf(name, rolling) < severity.stopped);
+  const [pod] = running(set);
+  if (!pod) return undefined;
+  const next = `Kubernetes would stop pod ${pod.name} next`;
+  if (!rolling.verifiedCluster) return `${next}, which is running, and no quorum is verified without it.`;
+  const { views, stayingVoters, quorum } = rolling.verifiedCluster;
+  const stopped = votingSets(rolling).flatMap(running);
+  const lost = views.filter(
+    ({ podUid, view }) => stayingVoters.has(view.memberId) && stopped.some(({ uid }) => uid === podUid),
+  );
+  const left = stayingVoters.size - lost.length;
+  if (left < quorum) return `${next}, which leaves ${counted(left, 'live voter')} for a quorum of ${quorum}.`;
+  const hold = replicasRemain({ set, pod }, rolling);
+  return hold && `${next}. ${hold.message}`;
+}
 
 /** The first data that may be lost. The controller does not wait until an empty pod has caught up. */
 export function dataRiskOf(steps: readonly RolloutStep[], rolling: RolloutContext): string | undefined {

@@ -5,6 +5,9 @@ import { someOf } from '../../../../api/text.ts';
 import { firstFailure } from '../../../model/check.ts';
 import type { ReadFailure } from '../../../model/evidence.ts';
 import type { SetFacts } from '../../../model/observation.ts';
+import type { Finding } from '../../../model/records.ts';
+import { scaleCommand } from '../../../model/scale-command.ts';
+import { ordinalIn } from '../../../views/responses.ts';
 import { bypassedPods } from '../budget/bypass.ts';
 import { knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
@@ -12,12 +15,13 @@ import { isOutdated, outdatedPods, setInRollout } from '../budget/outdated-pods.
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { failedNewPod, outageRiskOf, wouldContinue } from './bypass-risk.ts';
 import { lacksPvc, lowerPods } from './controller-checks.ts';
+import { scaledAwayPods } from './controller-work.ts';
 import type { Hold } from './hold.ts';
 import { evictionChecks, nextStep } from './next-step.ts';
 import { leaderLast, recreatableFirst } from './order.ts';
 import { describeFailure, failingSinceOf } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
-import { heldSets } from './rollout.ts';
+import { heldSets, rolloutDeadline } from './rollout.ts';
 import type { RolloutPlan } from './rollout.ts';
 
 type Sentences = readonly (string | undefined)[];
@@ -30,11 +34,34 @@ export function describeRollout({ next, rolling }: RolloutPlan): Sentences {
     `The rollout of StatefulSet ${step.set.name} is waiting to replace pod ${step.pod.name}.`,
     describeStranded(step, rolling),
     hold?.message,
+    hold?.kind === 'budget' ? describeDeadlock(step.set, rolling) : undefined,
     changesAccess(step, rolling)
       ? 'The operator can reach only the updated pods or only the outdated ones. If the update changes the admin ' +
         'port, TLS or the CA, follow docs/guides/tls-and-auth.md.'
       : undefined,
   ];
+}
+
+/** The `Stalled` condition of a rollout that has passed its deadline. */
+export function describeOverdue({ overdue }: RolloutPlan): Finding | undefined {
+  if (!overdue) return undefined;
+  const message =
+    `The rollout of StatefulSet ${overdue.set.name} has replaced no pod for ${rolloutDeadline / 60_000} minutes, and is ` +
+    `waiting to replace pod ${overdue.pod.name}. The DisruptionGuarded condition has the cause and the remedies.`;
+  return { status: 'True', reason: 'RolloutWaiting', message };
+}
+
+/** The guard counts no pod that is scaled away, and with OrderedReady the controller keeps that pod until the others are Ready. */
+function describeDeadlock(set: SetFacts, { context }: RolloutContext): string | undefined {
+  const ordinals = scaledAwayPods(set, context.facts)
+    .filter(({ terminating }) => !terminating)
+    .map(({ name }) => Number(ordinalIn(set.name, name)));
+  const replicas = Math.max(...ordinals) + 1 - set.start;
+  if (set.isParallel === true || replicas <= 0) return undefined;
+  return (
+    'The scale-down waits in turn for every pod to be Ready. ' +
+    `Scale back until the rollout has finished (${scaleCommand(set, replicas, context)}).`
+  );
 }
 
 /** What a user can decide once a rollout has stalled: to let Kubernetes continue, or to do more than it would. */

@@ -1,4 +1,3 @@
-import { clipped } from '../../../../api/limits.ts';
 import type { RaftClusterStatus } from '../../../../api/raftcluster.ts';
 import type { EvictPod, TransferLeadership } from '../../../model/action.ts';
 import { firstFailure } from '../../../model/check.ts';
@@ -10,7 +9,7 @@ import { knownSets } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
-import { dataRiskOf, outageRiskOf } from './bypass-risk.ts';
+import { dataRiskOf, handoverRisk } from './bypass-risk.ts';
 import { wait } from './hold.ts';
 import { actionFor, evictionChecks, nextStep } from './next-step.ts';
 import type { NextStep } from './next-step.ts';
@@ -40,12 +39,16 @@ export interface RolloutPlan extends Replacement {
   readonly wait?: Memory['rolloutWait'];
   /** The rollout has waited for long enough to offer an override. */
   readonly isStalled?: boolean;
+  /** The next step, if it has waited for so long that it needs a user. */
+  readonly overdue?: RolloutStep | undefined;
   /** When time alone may change the plan, in monotonic milliseconds. */
   readonly until?: number;
 }
 
 /** Longer than an election, and than a Ready pod takes to rejoin. Milliseconds. */
 const stalledAfter = 15_000;
+/** As `progressDeadlineSeconds` of a Deployment. Milliseconds. */
+export const rolloutDeadline = 600_000;
 /** An exempt pod's eviction that is still in admission is cancelled if its evidence ends. Milliseconds. */
 const recheckAfter = 500;
 
@@ -56,30 +59,31 @@ export function planRollout(guarded: GuardContext): RolloutPlan {
   const outdated = heldSets(guarded)
     .filter(({ strategy }) => strategy !== 'OnDelete')
     .flatMap((set) => outdatedPods(set, facts));
-  const rollouts = [...Map.groupBy(outdated, ({ set }) => set)].map(([set, steps]) => statusOf(set, steps, rolling));
+  const rollouts = [...new Set(outdated.map(({ set }) => set))].map((set) => ({
+    statefulSet: set.name,
+    revision: String(set.revision),
+    ...handoverRisk(set, rolling),
+  }));
   const risksData = dataRiskOf(outdated, rolling) !== undefined;
   const plan = { rolling, outdated, rollouts, risksData, ...planReplacement(outdated, rolling) };
   if (!plan.next) return plan;
   const what = outdated.map(({ set, pod }) => `${pod.uid} ${set.revision}`).join();
   const since = memory.rolloutWait?.what === what ? memory.rolloutWait.since : now.monotonic;
   const isStalled = now.monotonic >= since + stalledAfter;
+  // The poll interval of the guard is short against the deadline, so that needs no timer.
+  const overdue = now.monotonic >= since + rolloutDeadline ? plan.next.step : undefined;
   const isInAdmission = plan.exemptPod !== undefined && memory.refusedEviction?.until === Infinity;
   const until = Math.min(
     plan.next.hold?.until ?? Infinity,
     isStalled ? Infinity : since + stalledAfter,
     isInAdmission ? now.monotonic + recheckAfter : Infinity,
   );
-  return { ...plan, wait: { what, since }, isStalled, until };
+  return { ...plan, wait: { what, since }, isStalled, overdue, until };
 }
 
 /** The StatefulSets whose rollouts are the guard's concern. */
 export function heldSets({ held, context }: GuardContext): readonly SetFacts[] {
   return knownSets(context).filter((set) => !set.deleting && desiredPodsOf(set).some((pod) => held.includes(pod)));
-}
-
-function statusOf(set: SetFacts, steps: readonly RolloutStep[], rolling: RolloutContext): RolloutStatus {
-  const risk = dataRiskOf(steps, rolling) ?? outageRiskOf(steps, rolling);
-  return { statefulSet: set.name, revision: String(set.revision), ...(risk && { bypassRisk: clipped(risk) }) };
 }
 
 function planReplacement(outdated: readonly RolloutStep[], rolling: RolloutContext): Replacement {

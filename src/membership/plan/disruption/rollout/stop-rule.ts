@@ -155,7 +155,7 @@ function quorumRemains({ pod }: RolloutStep, rolling: RolloutContext): Hold | un
 }
 
 /** Every replica that the pod may be serving is current on the other voters. */
-function replicasRemain({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
+export function replicasRemain({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
   const { verifiedCluster, context } = rolling;
   if (!verifiedCluster || isDown(pod, context.facts)) return undefined;
   const others = dataPolicyOf(context)

@@ -41,6 +41,13 @@ describe('a bypass', () => {
     expect(releasedAfter(guard, { bypassRequests: ['new-ca', 'again'] })).toEqual(highestFirst);
   });
 
+  test('that version 0.3.0 recorded with a final space applies to no later revision', () => {
+    const guard = rolling(3, requested);
+    const bypasses = [{ statefulSet: 'arc', request: 'new-ca ', revision: 'old' }];
+    Object.assign(guard.world.status.disruptionGuard ?? {}, { bypasses });
+    expect(releasedAfter(guard, {})).toEqual([]);
+  });
+
   test('ends when the annotation is removed', () =>
     expect(releasedAfter(bypassed(), { bypassRequests: [] })).toEqual([]));
 
