@@ -75,11 +75,25 @@ export class StatefulSetController {
 
   /** The pods that it would delete now, if no policy held them. */
   wouldDelete(): readonly PodObject[] {
-    const pods = this.#objects.list('pods');
-    return this.#objects.list('statefulsets').flatMap((set) => {
-      const owned = pods.filter((pod) => controllerOf(pod)?.uid === set.metadata.uid);
-      return planOf(set, owned, this.#release).remove;
+    return this.#objects.list('statefulsets').flatMap((set) => this.#removals(set));
+  }
+
+  /** The pods that its next sync would delete, if only the backoff after a denial delays that. */
+  awaitingRetry(): readonly PodObject[] {
+    const idle = this.#isUp ? [...this.#denied].filter((key) => !this.#queued.has(key)) : [];
+    return idle.flatMap((key) => {
+      const [namespace = '', name = ''] = key.split('/');
+      const set = this.#objects.get('statefulsets', namespace, name);
+      // Its cache may be stalled.
+      if (!set || set.metadata.resourceVersion !== this.sets.get(namespace, name)?.metadata.resourceVersion) return [];
+      const [first] = this.#removals(set);
+      return first && !this.#policy.denies(first) ? first : [];
     });
+  }
+
+  #removals(set: SetObject): readonly PodObject[] {
+    const owned = this.#objects.list('pods').filter((pod) => controllerOf(pod)?.uid === set.metadata.uid);
+    return planOf(set, owned, this.#release).remove;
   }
 
   #enqueueAll(): void {

@@ -8,7 +8,9 @@ import { availableVoters, canElect, isDesired, isScaledAway, processIn } from '.
 import { BudgetHistory, podsOf } from './budget-history.ts';
 import { Deadlines } from './deadlines.ts';
 import { evidenceAge, reaction, type Window, windows } from './limits.ts';
+import { DelayedWork } from './rollouts/delayed-work.ts';
 import { HeldPods } from './rollouts/held-pods.ts';
+import { SpreadTemplates } from './rollouts/spread-templates.ts';
 import { StreamEvictions } from './streams/evictions.ts';
 import { type IsRecent, VoterHistory } from './voter-history.ts';
 
@@ -38,6 +40,8 @@ export class Disruptions {
   readonly #deadlines: Deadlines;
   readonly #history: VoterHistory;
   readonly #held: HeldPods;
+  readonly #delayed: DelayedWork;
+  readonly #templates: SpreadTemplates;
   readonly #streams: StreamEvictions | undefined;
   readonly #report: (message: string) => void;
   /** UIDs of pods whose eviction was granted. */
@@ -60,6 +64,8 @@ export class Disruptions {
     this.budgets = new BudgetHistory(world, this.#deadlines, this.#history, report);
     const isRecent: IsRecent = (time) => !this.#deadlines.hold.hasPassedFor(time);
     this.#held = new HeldPods(world, { budgets: this.budgets, voters: this.#history, isRecent }, report);
+    this.#delayed = new DelayedWork(world, isRecent, report);
+    this.#templates = new SpreadTemplates(world, report);
     this.#streams = world.options.store === 'Nats' ? new StreamEvictions(world, report) : undefined;
     this.#report = (message) => report('D1', message);
     world.kubernetes.objects.watch('raftclusters', ({ after }) => {
@@ -96,6 +102,8 @@ export class Disruptions {
     this.#streams?.update(this.#available());
     this.budgets.update();
     this.#held.update();
+    this.#delayed.update();
+    this.#templates.update();
   }
 
   #granted(pod: PodObject, actor: string): void {
@@ -111,6 +119,7 @@ export class Disruptions {
       const window = this.budgets.evictionWindow ?? (isBack ? 'comeback' : undefined);
       const eviction = { what: `${actor} evicts ${name}`, window, isRecent, victim };
       this.#check(eviction);
+      if (isSelected && window === undefined) this.#templates.checkEviction(pod, isRecent);
       const others = { available: this.#available(), evicted: [...this.#replacing.keys()], raced: this.#raced() };
       this.#streams?.check({ ...eviction, ...others });
     }

@@ -4,6 +4,8 @@ import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
 import { blamesStreamsWrongly } from './stuck-streams.ts';
 import { rolloutRisksData } from './unblocked.ts';
+import { followRemedies } from './user/follow-remedies.ts';
+import { remediesOf } from './user/remedies.ts';
 
 /** Covers the hourly removal budget, and then the time after which scaling reports that it is stuck. Milliseconds. */
 const patience = 90 * 60_000;
@@ -14,7 +16,23 @@ const patience = 90 * 60_000;
  */
 export async function expectDesiredSize(world: World, oracles: Oracles): Promise<void> {
   const isOver = (): boolean => oracles.isBroken || shortfall(world) === undefined;
-  if (!(await world.until(isOver, patience))) oracles.fail('L2', shortfall(world) ?? '');
+  // A rollout that waits for the user can hold up scaling. The size then has to be reached once its remedy is followed.
+  await world.until(() => isOver() || (isStalled(world) && hasRolloutCommand(world)), patience);
+  if (isOver()) return;
+  if (hasRolloutCommand(world)) {
+    await followRemedies(world, oracles);
+    if (await world.until(isOver, patience)) return;
+  }
+  oracles.fail('L2', shortfall(world) ?? '');
+}
+
+function isStalled({ status }: World): boolean {
+  return status.conditions?.some(({ type }) => type === 'Stalled') === true;
+}
+
+function hasRolloutCommand({ status }: World): boolean {
+  const isWaiting = status.conditions?.some(({ reason }) => reason === 'RolloutWaiting') === true;
+  return isWaiting && remediesOf(status).some(({ isCommand }) => isCommand);
 }
 
 /** Why the outcome is not acceptable yet; undefined if it is. */
@@ -32,7 +50,7 @@ function shortfall(world: World): string | undefined {
     return `${state} and is Stalled, although every stream can move: ${stalled.message}`;
   if (stalled.message.includes('DisruptionGuarded') && rolloutRisksData(world)) return undefined;
   // A deadline turns every deadlock into Stalled. That counts only if a pod really needs the user.
-  const isTimedOut = stalled.message.includes('no progress for');
+  const isTimedOut = stalled.reason === 'RolloutWaiting' || stalled.message.includes('no progress for');
   if (isTimedOut && !needsUser(world, spec.scaling?.addMembers === true ? name : undefined))
     return `${state} and is Stalled, although nothing needs the user: ${stalled.message}`;
   return undefined;

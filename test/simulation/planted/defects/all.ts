@@ -1,5 +1,6 @@
 import type { Defect } from '../defect.ts';
 import { learnerDefects } from './learners.ts';
+import { lettingGoDefects } from './letting-go.ts';
 import { removalChecks } from './removal-checks.ts';
 import { disruptionDefects } from './disruptions.ts';
 import { etcdDefects } from './etcd.ts';
@@ -38,4 +39,5 @@ export const defects: readonly Defect[] = [
   ...lostDisks,
   ...disruptionDefects,
   ...rolloutDefects,
+  ...lettingGoDefects,
 ];

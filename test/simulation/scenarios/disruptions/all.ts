@@ -9,6 +9,7 @@ import { fixScenarios } from './56-fixes.ts';
 import { harmScenarios } from './57-no-harm.ts';
 import { noQuorumScenarios } from './58-no-quorum.ts';
 import { bypassScenarios } from './59-bypass.ts';
+import { lettingGoScenarios } from './66-letting-go.ts';
 
 /** The scenarios of the disruption guard. */
 export const disruptionScenarios: readonly Scenario[] = [
@@ -22,4 +23,5 @@ export const disruptionScenarios: readonly Scenario[] = [
   ...harmScenarios,
   ...noQuorumScenarios,
   ...bypassScenarios,
+  ...lettingGoScenarios,
 ];

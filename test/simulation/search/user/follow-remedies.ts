@@ -10,7 +10,6 @@ import { takeStep } from './take-step.ts';
 const patience = 150_000;
 /** Milliseconds. */
 const restartTime = 60_000;
-const longestBackoff = 1_000_000;
 const mostRemedies = 10;
 /** Either can do more harm than Kubernetes would. */
 const forbiddenAdvice = /delete pod|guard lift|disruption-guard=disabled/;
@@ -39,7 +38,6 @@ export async function followRemedies(world: World, oracles: Oracles): Promise<vo
     const outcome = followed.length < mostRemedies ? followFirst(world, followed) : 'the remedies do not end';
     if (typeof outcome === 'string') return fail(outcome);
     if (outcome === undefined) {
-      if (await continuesUnaided(world, oracles)) continue;
       if (!kubernetesWaits(world)) return fail('the rollout is held without a remedy');
       world.counts.add('rollout left waiting, as without the guard');
       break;
@@ -93,12 +91,6 @@ function needsRepair(world: World): boolean {
 async function staysHeld(world: World, oracles: Oracles): Promise<boolean> {
   while (heldPods(world) !== '' && !oracles.isBroken) if (!(await progresses(world, oracles, patience))) return true;
   return false;
-}
-
-/** The controller may be in backoff when a pod is released to it. */
-async function continuesUnaided(world: World, oracles: Oracles): Promise<boolean> {
-  const { sets, rolloutPolicy } = world.kubernetes;
-  return sets.wouldDelete().some((pod) => !rolloutPolicy.denies(pod)) && progresses(world, oracles, longestBackoff);
 }
 
 function isVetoed({ kubernetes: { sets, rolloutPolicy } }: World): boolean {

@@ -1,21 +1,14 @@
-import { requestAnnotation } from '../../../../src/api/annotations.ts';
 import { budgetNameOf, bypassKey, disruptionGuardKey, liftedValue } from '../../../../src/api/disruption-guard.ts';
 import { identityOf, isStopped, outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import { flawOf } from '../../kubernetes/workload.ts';
-import { reaction } from '../../oracles/limits.ts';
 import { cluster, namespace, type World } from '../../world/world.ts';
 
 // The effects of the plugin's commands on Kubernetes.
 
-/** `kubectl raft guard bypass`. A second write ends the controller's backoff, once the operator has released the pods. */
+/** `kubectl raft guard bypass`, as the annotation alone: the operator has to wake the controller. */
 export function bypass(world: World): void {
-  const { users } = world.kubernetes;
-  const request = String(world.now);
-  for (const { statefulSet } of world.status.disruptionGuard?.rollouts ?? []) {
-    const set = world.set(statefulSet);
-    users.annotateSet(set, bypassKey, request);
-    world.timeline.after(reaction, () => users.annotateSet(set, requestAnnotation, request));
-  }
+  for (const { statefulSet } of world.status.disruptionGuard?.rollouts ?? [])
+    world.kubernetes.users.annotateSet(world.set(statefulSet), bypassKey, String(world.now));
 }
 
 /** `kubectl raft restart --outdated` without a quorum: it replaces the stopped or crash-looping pods whose data survives. */

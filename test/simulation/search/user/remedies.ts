@@ -6,7 +6,7 @@ export type Step =
   | { readonly kind: 'patch'; readonly resource: Resource; readonly name: string; readonly patch: unknown }
   | { readonly kind: 'delete pod' | 'delete pvc' | 'evict' | 'restart outdated'; readonly name: string }
   | { readonly kind: 'annotate'; readonly key: string; readonly value: string }
-  | { readonly kind: 'bypass' | 'revert' | 'fix' | 'add voters' | 'lower spareVoters' };
+  | { readonly kind: 'bypass' | 'reconcile' | 'revert' | 'fix' | 'add voters' | 'lower spareVoters' };
 
 type Resource = 'statefulsets' | 'raftclusters';
 
@@ -58,6 +58,7 @@ function stepsOfCommand(command: string): readonly Step[] {
   if (words.startsWith('raft guard bypass ')) return [{ kind: 'bypass' }];
   const [, restarted] = /^raft restart sts\/([\w-]+) --outdated/.exec(words) ?? [];
   if (restarted !== undefined) return [{ kind: 'restart outdated', name: restarted }];
+  if (words.startsWith('raft reconcile ')) return [{ kind: 'reconcile' }];
   if (words.startsWith('rollout undo ')) return [{ kind: 'revert' }];
   const [, verb, type = '', name = ''] = /^(scale|patch) (\w+)[ /]([\w-]+)/.exec(words) ?? [];
   const resource = type.startsWith('raft') ? 'raftclusters' : 'statefulsets';

@@ -38,6 +38,8 @@ function perform(world: World, step: Step): void {
       return users.annotateCluster(cluster, step.value, 'user', step.key);
     case 'bypass':
       return bypass(world);
+    case 'reconcile':
+      return users.request(cluster, String(world.now));
     case 'restart outdated':
       return restartOutdated(world, step.name);
     case 'revert':
