@@ -85,13 +85,13 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       extended: [
         ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
         ['atRest', 'lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
-        ['releasedToController', 'outlivesItsPod', 'wakesInSteps'],
+        ['releasedToController', 'outlivesItsPod', 'wakesInSteps', 'lateAnnotation'],
       ],
       full: [
         ['movedBetweenClusters', 'quorumOutside', 'retiredSet'],
         ['soleSurvivor', 'emptyMajority', 'shortCrash', 'wrongProbe', 'largerQuota', 'separatedFollowers'],
         ['hangingVoters', 'bypassWithoutOperator', 'caWithoutOutage', 'caByCommand', 'caByAnnotation'],
-        ['repairedByRestart', 'dataOnEmptyDir', 'otherDataDirectory'],
+        ['repairedByRestart', 'dataOnEmptyDir', 'otherDataDirectory', 'drainBesideBadTemplate'],
         ['newClaimTemplate', 'newClaimTemplateOnDelete', 'largerQuotaInOrder'],
         ['recoverEtcd', 'orderedReady', 'newerPvc', 'quickstart', 'peerTls'],
         ['deletionsRefused', 'deletionsAfterScaleDown', 'deletionsBesideStrayPod'],

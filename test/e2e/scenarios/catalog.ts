@@ -5,6 +5,7 @@ export { bypassWithoutOperator, hangingVoters } from '../disruption/bypass.ts';
 export { caByAnnotation, caByCommand, caWithoutOutage } from '../disruption/ca-rotation.ts';
 export { newClaimTemplate, newClaimTemplateOnDelete } from '../disruption/claim-templates.ts';
 export { refusedThenAllowed } from '../disruption/evictions.ts';
+export { drainBesideBadTemplate, lateAnnotation } from '../disruption/letting-go.ts';
 export { slowWebhook, strayPod } from '../disruption/holds.ts';
 export {
   emptyMajority,
