@@ -1735,6 +1735,150 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 64
+                findings:
+                  description:
+                    What needs attention, the most important first, as data for the plugin and the status page. Absent for a
+                    healthy store.
+                  type: array
+                  maxItems: 12
+                  items:
+                    type: object
+                    required:
+                      - source
+                      - cause
+                      - state
+                    properties:
+                      source:
+                        description:
+                          'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Membership, Stalled, Pod,
+                          Member or DisruptionGuard.'
+                        type: string
+                        maxLength: 64
+                        pattern: ^[A-Z][A-Za-z]*$
+                      cause:
+                        description: The reason of its condition, member or pod, or a more specific cause.
+                        type: string
+                        maxLength: 64
+                        pattern: ^[A-Z][A-Za-z]*$
+                      subjects:
+                        description: The pods, members or StatefulSets that it is about.
+                        type: array
+                        maxItems: 64
+                        items:
+                          type: string
+                          maxLength: 256
+                      state:
+                        description: What is the case, in order.
+                        type: array
+                        maxItems: 8
+                        items:
+                          type: object
+                          required:
+                            - text
+                          properties:
+                            text:
+                              description: The words.
+                              type: string
+                              maxLength: 1024
+                            source:
+                              description: Who said them, if they are a quotation of a store, a kubelet or an admission controller.
+                              type: string
+                              maxLength: 300
+                            isDetail:
+                              description: If true, they repeat what status.members shows.
+                              type: boolean
+                      steps:
+                        description: What you can do, the safest first.
+                        type: array
+                        maxItems: 8
+                        items:
+                          type: object
+                          required:
+                            - kind
+                            - risk
+                            - lead
+                          properties:
+                            statefulSet:
+                              description: Name of the StatefulSet.
+                              type: string
+                              maxLength: 253
+                              pattern: ^[a-z0-9][-a-z0-9.]*$
+                            pods:
+                              description: Names of the pods.
+                              type: array
+                              minItems: 1
+                              maxItems: 64
+                              items:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[a-z0-9][-a-z0-9.]*$
+                            pvcs:
+                              description: Names of the PVCs.
+                              type: array
+                              minItems: 1
+                              maxItems: 64
+                              items:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[a-z0-9][-a-z0-9.]*$
+                            overrides:
+                              description: Those of the pods and PVCs that the deletion guard protects.
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: string
+                                maxLength: 253
+                                pattern: ^[a-z0-9][-a-z0-9.]*$
+                            member:
+                              description: ID or name of the member.
+                              type: string
+                              maxLength: 256
+                              pattern: ^[^-\s]\S*$
+                            replicas:
+                              description: The replicas to scale to.
+                              type: integer
+                              minimum: 0
+                              maximum: 2147483647
+                              format: int32
+                            values:
+                              description: Other values that the step needs, such as an address.
+                              type: array
+                              maxItems: 64
+                              items:
+                                type: string
+                                maxLength: 270
+                            kind:
+                              description: What to do, such as DescribePod. The plugin builds the command from this and the names.
+                              type: string
+                              maxLength: 64
+                              pattern: ^[A-Z][A-Za-z]*$
+                            risk:
+                              description: What the step can cost.
+                              type: string
+                              enum:
+                                - Reads
+                                - Changes
+                                - MayLoseQuorum
+                                - MayLoseData
+                            condition:
+                              description: What to check first.
+                              type: string
+                              maxLength: 1024
+                            lead:
+                              description: The words before the command.
+                              type: string
+                              maxLength: 1024
+                            tail:
+                              description: The words after the command.
+                              type: string
+                              maxLength: 1024
+                            isSequel:
+                              description: If true, it completes the step before it.
+                              type: boolean
+                      noStep:
+                        description: Why no step can be given, although it needs you.
+                        type: string
+                        maxLength: 1024
                 conditions:
                   description: Standard Kubernetes conditions, for kubectl wait and GitOps tools.
                   type: array

@@ -111,7 +111,7 @@ const folders: readonly Planted[] = [
   ['src/cli/x.ts', imports('../controller/reconciler.ts'), IMPORTS],
 ];
 
-const layers = ['model', 'views', 'state', 'data', 'checks', 'assess', 'plan', 'status'];
+const layers = ['model', 'views', 'state', 'data', 'checks', 'assess', 'plan', 'diagnose', 'status'];
 const core: readonly Planted[] = layers.flatMap((layer, index): Planted[] => {
   const file = `src/membership/${layer}/x.ts`;
   return [

@@ -12,6 +12,9 @@ export const limits = {
   /** Members in a status. A response that lists more is treated as invalid. */
   members: 64,
   absentees: 64,
+  /** Findings in a status, and the runs of text and the steps of each. */
+  findings: 12,
+  findingParts: 8,
   /** PersistentVolumes of one pod. */
   volumes: 8,
   /** PVCs that the deletion guard lists. */

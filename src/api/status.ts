@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { certificates } from './certificates.ts';
 import { limits } from './limits.ts';
+import { findings } from './status-findings.ts';
 import { deletionGuard, disruptionGuard } from './status-guards.ts';
 import { absentees, dataCheck, disks, members, statefulSets } from './status-members.ts';
 import { decommissioned, leftovers, pendingRemovals, removal, removals } from './status-removals.ts';
@@ -139,6 +140,7 @@ export const raftClusterStatus = z
     removal: removal.optional(),
     removals: removals.optional(),
     pendingRemovals: pendingRemovals.optional(),
+    findings: findings.optional(),
     conditions: conditions.optional(),
   })
   .meta({

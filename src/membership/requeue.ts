@@ -9,7 +9,7 @@ import { isCumulative, longestSilence } from './state/signs-of-life.ts';
 import { silenceTimerOf } from './state/silence-timers.ts';
 import { byRemovalOrder, memberTargets, recordedTargets } from './state/target.ts';
 import type { Target } from './state/target.ts';
-import { stallAfter } from './status/conditions/progress.ts';
+import { stallAfter } from './diagnose/conditions/progress.ts';
 import { staleClaimGrace } from './views/cluster-state.ts';
 
 /** A wait that ends this shortly before a predicted removal gets no reconcile of its own. Milliseconds. */

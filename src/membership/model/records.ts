@@ -1,5 +1,6 @@
 import type { ConditionState } from '../../api/conditions.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Explanation } from './explanation.ts';
 
 /** The removal in flight. It is written before the request is sent. */
 export type RemovalRecord = NonNullable<RaftClusterStatus['removal']>;
@@ -14,4 +15,6 @@ export type ScalingRecord = NonNullable<RaftClusterStatus['scaling']>;
 export type PendingRemoval = NonNullable<RaftClusterStatus['pendingRemovals']>[number];
 
 /** What one condition reports. */
-export type Finding = Pick<ConditionState, 'status' | 'reason' | 'message'>;
+export interface ConditionReport<Words = Explanation> extends Pick<ConditionState, 'status' | 'reason'> {
+  readonly message: Words;
+}

@@ -7,7 +7,7 @@ import { knownSet } from '../assess/min-safe-replicas.ts';
 import { quorumLostAdvice } from '../assess/quorum-advice.ts';
 import { firstFailure } from '../model/check.ts';
 import type { Action } from '../model/action.ts';
-import type { Finding, ScalingRecord } from '../model/records.ts';
+import type { ConditionReport, ScalingRecord } from '../model/records.ts';
 import { scaleCommand } from '../model/scale-command.ts';
 import { wasScaled } from '../model/stored-conditions.ts';
 import type { Memory } from '../state/memory.ts';
@@ -28,7 +28,7 @@ import { continueRecord, withReaddedMember } from './step/record.ts';
 export interface ScalingPlan extends Progress {
   readonly record: ScalingRecord | undefined;
   /** The `SizeContested` condition. */
-  readonly contested?: Finding | undefined;
+  readonly contested?: ConditionReport | undefined;
 }
 
 /** Undefined unless `spec.replicas` is set. With `stepWaits`, the next step is reported as waiting for that reason. */
@@ -113,7 +113,7 @@ export const sizeReachedChecks = [
 ] as const satisfies StepChecks;
 
 /** Once the size has been reached, a member that is down for a while is no longer a matter of scaling. */
-function atDesiredSize(scaling: ScalingContext): Finding {
+function atDesiredSize(scaling: ScalingContext): ConditionReport {
   const { name, replicas: to } = scaling.set;
   const pods = counted(to, 'pod');
   const refusal = firstFailure(sizeReachedChecks, { to }, scaling);
@@ -142,7 +142,7 @@ interface Progress {
   /** Only the user can end the wait, including that of any member whose pod is to be deleted. */
   readonly isStalled?: boolean;
   /** The `Scaled` condition. */
-  readonly finding: Finding;
+  readonly finding: ConditionReport;
   /** When time alone may change the outcome, in monotonic milliseconds. */
   readonly until?: number | undefined;
   readonly scalingWait?: Memory['scalingWait'];
@@ -178,7 +178,7 @@ function whatToInspect(scaling: ScalingContext): string {
 }
 
 /** Every StatefulSet is scaled to 0. Resuming with too few replicas would leave members without pods. */
-function hibernating({ set, desired, assessments, context: { settings } }: ScalingContext): Finding {
+function hibernating({ set, desired, assessments, context: { settings } }: ScalingContext): ConditionReport {
   const sizes = assessments.flatMap(({ target: { podOrdinal } }) =>
     podOrdinal?.set === set.name ? podOrdinal.ordinal - set.start + 1 : [],
   );
@@ -190,7 +190,7 @@ function hibernating({ set, desired, assessments, context: { settings } }: Scali
 }
 
 /** Another client has scaled the StatefulSet. The operator does not fight it. */
-function overruled(scaling: ScalingContext): Finding {
+function overruled(scaling: ScalingContext): ConditionReport {
   const { set, desired } = scaling;
   const message =
     `Another client scaled StatefulSet ${set.name} to ${set.replicas} replicas, but spec.replicas is ${desired}. ` +

@@ -8,10 +8,10 @@ import type { MemberNames } from '../assess/min-safe-replicas.ts';
 import { sizeWithoutNonMembers } from '../assess/non-members.ts';
 import { isDesired, podName } from '../model/observation.ts';
 import type { Facts, Moment } from '../model/observation.ts';
-import type { Finding } from '../model/records.ts';
+import type { ConditionReport } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
 import { faultTolerance } from '../views/quorum.ts';
-import { withCondition } from './conditions/conditions.ts';
+import { withCondition } from './conditions.ts';
 import { withoutLiveCounts } from './status.ts';
 import type { MemberRow } from './status.ts';
 
@@ -164,7 +164,7 @@ function withNotLive(
   }: RaftClusterStatus & { readonly members: readonly MemberRow[] },
   dead: readonly MemberRow[],
   types: readonly ConditionType[],
-  finding: Finding,
+  finding: ConditionReport<string>,
   context: { readonly facts: Facts; readonly now: Moment },
 ): RaftClusterStatus & { readonly conditions: Condition[] } {
   const since = formatTime(context.now.wall);

@@ -1,15 +1,16 @@
+import { render } from '../../api/advice/message.ts';
 import { domainTolerances, liveVotersIn, placementOf } from '../../api/failure-domains.ts';
 import { clipped, limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
-import type { Assessment } from '../assess/assessment.ts';
 import { deletionGuardAfter } from '../assess/deletion-guard.ts';
-import { memberAdvice } from '../assess/member-advice.ts';
-import { describeVerdict } from '../assess/member-assessment.ts';
-import { liveMembers, whyNotLive } from '../assess/member-liveness.ts';
+import { liveMembers } from '../assess/member-liveness.ts';
 import { disksAfter } from '../assess/storage.ts';
 import { dataPolicyOf } from '../data/policies.ts';
+import { removalAccessError } from '../diagnose/conditions/health.ts';
+import { diagnose } from '../diagnose/diagnose.ts';
+import type { Diagnosis } from '../diagnose/diagnose.ts';
 import { knownMembers, matchesEntry, nameOf, podOfMember } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';
@@ -24,20 +25,21 @@ import { dataCheckAfter } from '../views/history.ts';
 import { faultTolerance } from '../views/quorum.ts';
 import type { RaftState } from '../views/raft-state.ts';
 import { selfReportOf } from '../views/self-report.ts';
-import { renderConditions } from './conditions/conditions.ts';
-import { removalAccessError } from './conditions/health.ts';
+import { renderConditions } from './conditions.ts';
+import { storedFindings } from './findings.ts';
 
 /** The whole new status, without the record of an action that is yet to begin. */
 export function renderStatus(
   context: Context,
-  { assessments, absentees, setRows }: ClusterAssessment,
+  assessed: ClusterAssessment,
   scaling: ScalingPlan | undefined,
   guard: GuardReport,
 ): RaftClusterStatus {
   const { cluster } = context.facts;
   const accessError = removalAccessError(context);
   const deletionGuard = deletionGuardAfter(context);
-  const members = assessments.map((assessment) => rowOf(assessment, context));
+  const diagnosis = diagnose({ ...assessed, context, scaling, guard });
+  const members = diagnosis.members.map((member) => rowOf(member, context));
   const known = counts(context);
   return {
     observedGeneration: cluster.generation,
@@ -46,10 +48,13 @@ export function renderStatus(
     ...domainTolerances(liveVotersIn({ leader: known.leader, members }), context.raft.quorum),
     ...leadershipAfter(context),
     members,
-    statefulSets: setRows.map(({ row }) => row),
-    absentees: absentees
-      .slice(0, limits.absentees)
-      .map(({ pod, why, message }) => ({ pod, why, ...selfReportOf(pod, context.raft), message: clipped(message) })),
+    statefulSets: assessed.setRows.map(({ row }) => row),
+    absentees: diagnosis.absentees.slice(0, limits.absentees).map(({ pod, why, message }) => ({
+      pod,
+      why,
+      ...selfReportOf(pod, context.raft),
+      message: clipped(render(message)),
+    })),
     ...(accessError !== undefined && { removalAccessError: clipped(accessError) }),
     ...(context.facts.certificates && { certificates: context.facts.certificates }),
     decommissioned: decommissionedAfter(context),
@@ -59,7 +64,8 @@ export function renderStatus(
     ...disksAfter(context),
     ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
     ...recordsAfter(context),
-    conditions: renderConditions({ context, assessments, absentees, setRows, scaling }, guard),
+    ...storedFindings(diagnosis.findings),
+    conditions: renderConditions(diagnosis, context),
   };
 }
 
@@ -110,7 +116,7 @@ function counts(context: Context): RaftClusterStatus {
 /** Drops what only a poll with a verified leader can show. */
 export function withoutLiveCounts(status: RaftClusterStatus): RaftClusterStatus {
   const { leader: _leader, liveVoters: _live, faultTolerance: _pods, ...rest } = status;
-  const { nodeFaultTolerance: _nodes, zoneFaultTolerance: _zones, ...known } = rest;
+  const { nodeFaultTolerance: _nodes, zoneFaultTolerance: _zones, findings: _findings, ...known } = rest;
   return known;
 }
 
@@ -182,7 +188,7 @@ function decommissionedAfter({ facts, settings, raft, state, removalProgress }: 
 
 export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 
-function rowOf(assessment: Assessment, context: Context): MemberRow {
+function rowOf(assessment: Diagnosis['members'][number], context: Context): MemberRow {
   const { target, suffrage, refusal, live, isDead, since, removableAt } = assessment;
   const departure = dataPolicyOf(context).departureId(target, context);
   const replicaProblem = lastingProblemOf(target.id, context);
@@ -204,16 +210,6 @@ function rowOf(assessment: Assessment, context: Context): MemberRow {
     since,
     ...(removableAt !== undefined && { removableAt }),
     ...(departure !== undefined && { departure }),
-    message: clipped(messageOf(assessment, context)),
+    message: clipped(render(assessment.message)),
   };
-}
-
-/** For a member that is kept, the message also says why it is not live, and the remedy. */
-function messageOf(assessment: Assessment, context: Context): string {
-  const { target, suffrage, refusal } = assessment;
-  const { verdict, reason } = refusal;
-  // Keep the `Settling` message constant, so that events count it as a repeat. `removableAt` has the time.
-  const message = reason === 'Settling' ? refusal.message : describeVerdict(assessment);
-  const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
-  return [message, why && `The member ${why}.`, memberAdvice(assessment, context)].filter(Boolean).join(' ');
 }

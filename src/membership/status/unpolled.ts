@@ -7,7 +7,7 @@ import type { Budget } from '../model/budget.ts';
 import { wasSuspended } from '../model/stored-conditions.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { Context } from '../state/context.ts';
-import { withCondition } from './conditions/conditions.ts';
+import { withCondition } from './conditions.ts';
 import { handled, withoutLiveCounts } from './status.ts';
 
 /**
@@ -69,10 +69,10 @@ const suspended = {
  */
 export function suspendedStatus(
   { facts, settings, now }: Pick<Context, 'facts' | 'settings' | 'now'>,
-  guard: GuardReport,
+  guard: GuardReport<string>,
 ): RaftClusterStatus {
   const { generation } = facts.cluster;
-  const { disruptionGuard: _, deletionGuard: _lists, ...status } = facts.cluster.status;
+  const { disruptionGuard: _, deletionGuard: _lists, findings: _findings, ...status } = facts.cluster.status;
   const deletionGuard = deletionGuardAfter({ facts, settings });
   const statefulSets = settings.statefulSets.map(({ set: name }) => {
     const set = facts.sets.get(name);

@@ -148,6 +148,32 @@ export const fullStatus: Change = {
     bypasses: [{ statefulSet: 'arc', request: now, revision: 'arc-6d5c9f7b8' }],
   },
   deletionGuard: { persistentVolumeClaims: ['data-arc-0'], pods: ['arc-0'] },
+  findings: [
+    {
+      source: 'Member',
+      cause: 'PodNotRunning',
+      subjects: ['arc-0'],
+      state: [{ text: 'It said: ' }, { text: 'No.', source: 'pod arc-0' }, { text: 'Not running.', isDetail: true }],
+      steps: [
+        {
+          kind: 'DeletePods',
+          risk: 'MayLoseQuorum',
+          condition: 'If it hangs',
+          lead: 'run',
+          tail: '.',
+          isSequel: false,
+          statefulSet: 'arc',
+          pods: ['arc-0'],
+          pvcs: ['data-arc-0'],
+          overrides: ['arc-0'],
+          member: 'arc-0',
+          replicas: 3,
+          values: ['a'],
+        },
+      ],
+      noStep: 'None is safe.',
+    },
+  ],
   conditions: [ready],
 };
 

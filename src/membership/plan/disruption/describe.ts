@@ -8,7 +8,7 @@ import { isStarting } from '../../assess/non-members.ts';
 import { isSameBudget } from '../../model/budget.ts';
 import type { Budget } from '../../model/budget.ts';
 import { desiredPodsOf, isDesired } from '../../model/observation.ts';
-import type { Finding } from '../../model/records.ts';
+import type { ConditionReport } from '../../model/records.ts';
 import { scaleCommand } from '../../model/scale-command.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
 import { joiningPods, neededForQuorum, strayedPods, unverifiedPods } from './budget/desired-budget.ts';
@@ -36,7 +36,11 @@ interface Situation {
 type Sentence = string | readonly string[] | false | undefined;
 
 /** The `DisruptionGuarded` condition of a cluster whose guard is enabled. It is True only if the stored budget is the safe one. */
-export function describeGuard(situation: Situation, guarded: GuardContext, { budgets, conflict }: Enabled): Finding {
+export function describeGuard(
+  situation: Situation,
+  guarded: GuardContext,
+  { budgets, conflict }: Enabled,
+): ConditionReport {
   const { stored, safe, failure, rollout } = situation;
   const { facts } = guarded.context;
   const name = `PodDisruptionBudget ${budgetNameOf(facts.cluster.name)}`;
@@ -98,11 +102,11 @@ function isAvailable({ target: { pod } }: Assessment, { desiredBudget, context }
   return desiredBudget?.pods.has(String(pod)) === true && isReady(String(pod), context.facts);
 }
 
-function active(reason: Finding['reason'], ...sentences: readonly Sentence[]): Finding {
+function active(reason: ConditionReport['reason'], ...sentences: readonly Sentence[]): ConditionReport {
   return { status: 'True', reason, message: joined(sentences) };
 }
 
-function inactive(reason: Finding['reason'], ...sentences: readonly Sentence[]): Finding {
+function inactive(reason: ConditionReport['reason'], ...sentences: readonly Sentence[]): ConditionReport {
   return { status: 'False', reason, message: joined(sentences) };
 }
 

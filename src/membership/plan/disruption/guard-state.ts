@@ -10,8 +10,9 @@ import { dataPolicyOf } from '../../data/policies.ts';
 import { changeOf } from '../../model/budget.ts';
 import type { Budget, BudgetChange, KnownBudgets, OtherBudget } from '../../model/budget.ts';
 import type { Member } from '../../model/evidence.ts';
+import type { Explanation } from '../../model/explanation.ts';
 import type { Facts } from '../../model/observation.ts';
-import type { Finding } from '../../model/records.ts';
+import type { ConditionReport } from '../../model/records.ts';
 import type { GuardSettings, Settings } from '../../model/settings.ts';
 import type { Context } from '../../state/context.ts';
 import { quorumOf } from '../../views/quorum.ts';
@@ -23,11 +24,11 @@ import { podsOfMembers, protectedPods } from './budget/protected-pods.ts';
 import type { RolloutPlan } from './rollout/rollout.ts';
 
 /** What the disruption guard contributes to a decision, besides an action. It describes the budget as it is stored. */
-export interface GuardReport {
+export interface GuardReport<Words = Explanation> {
   /** The `DisruptionGuarded` condition. */
-  readonly finding: Finding | undefined;
+  readonly finding: ConditionReport<Words> | undefined;
   /** The `Stalled` condition, if a rollout needs a user. */
-  readonly stalled?: Finding | undefined;
+  readonly stalled?: ConditionReport | undefined;
   readonly status: RaftClusterStatus['disruptionGuard'];
   /** Tightens or withdraws the budget. It needs no confirmation, and is written before the status. */
   readonly change?: BudgetChange | undefined;
@@ -44,7 +45,7 @@ export interface Enabled {
 }
 
 /** `inactive`: nothing is protected. `frozen`: pods may be protected, but the budget cannot be maintained. */
-type GuardState = Enabled | { readonly kind: 'inactive' | 'frozen'; readonly report: GuardReport };
+type GuardState = Enabled | { readonly kind: 'inactive' | 'frozen'; readonly report: GuardReport<string> };
 
 type Rollouts = Pick<RolloutPlan, 'releasedPods' | 'rollouts'>;
 
@@ -90,7 +91,7 @@ export function guardState(
 }
 
 /** A suspended RaftCluster keeps its budget and its held pods, as if the operator were down, unless the guard is turned off. */
-export function suspendedGuard(members: readonly Member[], context: Inputs): GuardReport {
+export function suspendedGuard(members: readonly Member[], context: Inputs): GuardReport<string> {
   const { facts, settings } = context;
   const state = guardState(members, context, () => false);
   if (state.kind !== 'enabled') return state.report;
@@ -197,7 +198,7 @@ function stillHeld({ rollouts }: GuardSettings): string {
 }
 
 /** The status names the budget until that is known to be gone, so that a restarted operator still deletes it. */
-function withdrawn(finding: Finding | undefined, facts: Facts): GuardState {
+function withdrawn(finding: ConditionReport<string> | undefined, facts: Facts): GuardState {
   const own = ownBudget(facts);
   const before = facts.cluster.status.disruptionGuard;
   const change = changeOf(own, undefined);

@@ -4,7 +4,7 @@ import type { Context } from '../../state/context.ts';
 import { knownMembers, podOrdinalOf } from '../../model/identity.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import { quorumOf } from '../../views/quorum.ts';
-import type { Finding, ScalingRecord } from '../../model/records.ts';
+import type { ConditionReport, ScalingRecord } from '../../model/records.ts';
 
 /**
  * Records which other tool keeps setting the replicas of this StatefulSet. Managed fields no longer show that once the
@@ -28,7 +28,7 @@ export function contestOf(
   set: SetFacts,
   { released }: ScalingRecord,
   { facts, settings, raft }: Pick<Context, 'facts' | 'settings' | 'raft'>,
-): Finding | undefined {
+): ConditionReport | undefined {
   if (!released || settings.isGuarded || released.replicas >= set.replicas) return undefined;
   const { manager, replicas } = released;
   const voters = knownMembers(facts, raft.configuration).filter(({ suffrage }) => suffrage === 'Voter');

@@ -28,7 +28,7 @@ test('the status has no empty lists while nothing is rolled out', () => {
 test('advice that fills the message exactly is kept, and is dropped with one character more', () => {
   const lengthWith = (padding: number) => {
     const refusedBudget = { message: `Refused${'.'.repeat(padding)}`, until: Infinity };
-    return Number(guarded().remember({ refusedBudget }).plan().finding?.message.length);
+    return JSON.stringify(guarded().remember({ refusedBudget }).plan().finding?.message).length - 2;
   };
   const room = limits.text - lengthWith(0);
   expect(lengthWith(room)).toBe(limits.text);

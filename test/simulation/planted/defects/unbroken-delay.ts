@@ -132,7 +132,7 @@ export const unbrokenDelayDefects: readonly Defect[] = [
     why: '`kubectl wait` returns while dead members still count toward quorum',
     edits: [
       {
-        file: 'src/membership/status/conditions/members-sync.ts',
+        file: 'src/membership/diagnose/conditions/members-sync.ts',
         find: ' ?? describeDepartures(departing(findings))',
         replace: '',
       },

@@ -5,7 +5,7 @@ import { someOf } from '../../../../api/text.ts';
 import { firstFailure } from '../../../model/check.ts';
 import type { ReadFailure } from '../../../model/evidence.ts';
 import type { SetFacts } from '../../../model/observation.ts';
-import type { Finding } from '../../../model/records.ts';
+import type { ConditionReport } from '../../../model/records.ts';
 import { scaleCommand } from '../../../model/scale-command.ts';
 import { ordinalIn } from '../../../views/responses.ts';
 import { bypassedPods } from '../budget/bypass.ts';
@@ -43,7 +43,7 @@ export function describeRollout({ next, rolling }: RolloutPlan): Sentences {
 }
 
 /** The `Stalled` condition of a rollout that has passed its deadline. */
-export function describeOverdue({ overdue }: RolloutPlan): Finding | undefined {
+export function describeOverdue({ overdue }: RolloutPlan): ConditionReport | undefined {
   if (!overdue) return undefined;
   const message =
     `The rollout of StatefulSet ${overdue.set.name} has replaced no pod for ${rolloutDeadline / 60_000} minutes, and is ` +

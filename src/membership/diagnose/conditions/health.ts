@@ -1,3 +1,5 @@
+import { ranked } from '../../../api/advice/ranking.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import { describeCertificate, dueCertificates } from '../../../api/certificates.ts';
 import { tokenExpiryNote } from '../../../api/text.ts';
 import type { Reason } from '../../../api/reasons.ts';
@@ -9,73 +11,72 @@ import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
 import { outsideAdvice } from '../../assess/outside-advice.ts';
 import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../../assess/quorum-advice.ts';
 import { viewLabel } from '../../model/identity.ts';
-import type { Finding } from '../../model/records.ts';
 import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
-import type { Findings } from './findings.ts';
+import type { Reported, Results } from './results.ts';
 import { blockedDeparture, membershipFault } from './members-sync.ts';
 import { whyRemovalsAreUnsupported } from './progress.ts';
 
 interface Parts {
-  readonly health: Finding;
-  readonly stalled: Finding | undefined;
-  readonly reconciling: Finding | undefined;
+  readonly health: Reported;
+  readonly stalled: Reported | undefined;
+  readonly reconciling: Reported | undefined;
 }
 
 /**
  * The condition that `kubectl get raft` shows. Its reason is that of the first unhealthy condition, or else of the work
  * in progress. A stalled cluster is not Ready. The message always names the voters that are expected back.
  */
-export function readiness(findings: Findings, parts: Parts): Finding {
-  const finding = withCertificates(summary(findings, parts), findings);
+export function readiness(results: Results, parts: Parts): Reported {
+  const finding = withCertificates(summary(results, parts), results);
   const notes = [
-    finding.reason === 'StoreAlarm' ? undefined : replicaProblems(findings),
-    describeDeletingPvcs(findings.context.facts),
-    untestedVersions(findings),
-    unsupportedRemovals(findings, finding),
-    expiringToken(findings),
-    unverifiedAccess(findings),
+    finding.reason === 'StoreAlarm' ? undefined : replicaProblems(results),
+    describeDeletingPvcs(results.context.facts),
+    untestedVersions(results),
+    unsupportedRemovals(results, finding),
+    expiringToken(results),
+    unverifiedAccess(results),
   ].filter((note) => note !== undefined);
-  return notes.length === 0 ? finding : { ...finding, message: [finding.message, ...notes].join(' ') };
+  return notes.length === 0 ? finding : { ...finding, message: sentences(finding.message, ...notes) };
 }
 
 /** An expired certificate is the cause of unreachable pods, and no new client can connect to them either. */
-function withCertificates(finding: Finding, { context: { facts } }: Findings): Finding {
+function withCertificates(finding: Reported, { context: { facts } }: Results): Reported {
   const due = dueCertificates(facts.certificates);
   const notes = due.map(describeCertificate);
   if (finding.reason === 'AdminUnreachable' && due.some(({ state }) => state === 'Expired'))
     return { ...finding, status: 'False', message: notes.join(' ') };
-  return { ...finding, message: [finding.message, ...notes].join(' ') };
+  return { ...finding, message: sentences(finding.message, ...notes) };
 }
 
 /** In Automatic mode this stalls the operator instead. */
-function unsupportedRemovals({ context }: Findings, { status }: Finding): string | undefined {
+function unsupportedRemovals({ context }: Results, { status }: Reported): string | undefined {
   return status === 'True' ? whyRemovalsAreUnsupported(context) : undefined;
 }
 
-function replicaProblems({ context, assessments }: Findings): string | undefined {
+function replicaProblems({ context, assessments }: Results): string | undefined {
   if (!context.memory.replicaProblems) return undefined;
   return describeReplicaProblems(
     assessments.map(({ target: { id, name } }) => ({ id, name, replicaProblem: lastingProblemOf(id, context) })),
   );
 }
 
-function expiringToken({ context: { facts } }: Findings): string | undefined {
+function expiringToken({ context: { facts } }: Results): string | undefined {
   return facts.tokenExpiresAt === undefined ? undefined : tokenExpiryNote(formatTime(facts.tokenExpiresAt));
 }
 
-function unverifiedAccess({ context }: Findings): string | undefined {
+function unverifiedAccess({ context }: Results): string | undefined {
   const cause = removalAccessError(context);
   return cause && `The operator cannot verify that it may remove members: ${cause}.`;
 }
 
 /** If a store takes changes on another port than reads, nothing else would show a wrong setting. */
-export function removalAccessError({ facts, settings }: Findings['context']): string | undefined {
+export function removalAccessError({ facts, settings }: Results['context']): string | undefined {
   return settings.store.hasMessagingPort === true && settings.automatic ? facts.probeFailure : undefined;
 }
 
-function untestedVersions({ context: { raft, settings } }: Findings): string | undefined {
+function untestedVersions({ context: { raft, settings } }: Results): string | undefined {
   const { store } = settings;
   const versions = new Set(raft.views.flatMap(({ view }) => view.version ?? []));
   const untested = [...versions].filter((version) => !isTested(store, version)).toSorted();
@@ -84,31 +85,34 @@ function untestedVersions({ context: { raft, settings } }: Findings): string | u
   return `${store.name} ${untested.join(', ')} is outside the tested range (${range}): see docs/stores/README.md.`;
 }
 
-function summary(findings: Findings, { health, stalled, reconciling }: Parts): Finding {
-  const missing = missingVoters(findings);
+function summary(results: Results, { health, stalled, reconciling }: Parts): Reported {
+  const missing = missingVoters(results);
   const failing = stalled && ({ ...stalled, status: 'False' } as const);
-  // Only a verified loss of quorum matters more to clients than an alarm.
-  const alarm = failing?.reason === 'StoreAlarm' && health.status !== 'False' ? failing : undefined;
-  const fault = health.status === 'True' ? membershipFault(findings) : health;
-  const finding = alarm ?? fault ?? failing ?? blockedDeparture(findings) ?? reconciling;
-  if (finding) return { ...finding, message: finding.message + notLive(missing, findings.context) };
-  const { liveVoters, quorum } = findings.context.raft;
-  const isBehind = findings.assessments.some(({ target }) => lastingProblemOf(target.id, findings.context));
+  const faults = [
+    { source: health.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', fault: health.status !== 'True' && health },
+    { source: failing?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', fault: failing },
+    { source: 'Membership', fault: membershipFault(results) },
+    { source: 'Member', fault: blockedDeparture(results) ?? reconciling },
+  ];
+  const [finding] = ranked(faults).flatMap(({ fault }) => fault || []);
+  if (finding) return { ...finding, message: text`${finding.message}${notLive(missing, results.context)}` };
+  const { liveVoters, quorum } = results.context.raft;
+  const isBehind = results.assessments.some(({ target }) => lastingProblemOf(target.id, results.context));
   if (missing.length === 0 && !isBehind)
-    return hasUnmanagedVoter(findings) ? { ...health, reason: 'Unmanaged' } : health;
+    return hasUnmanagedVoter(results) ? { ...health, reason: 'Unmanaged' } : health;
   const risk = missing.length === 0 || liveVoters.length > quorum ? '' : ' Losing one more voter will break quorum.';
-  return { ...health, reason: 'VoterNotLive', message: health.message + risk };
+  return { ...health, reason: 'VoterNotLive', message: text`${health.message}${risk}` };
 }
 
 /** Such a voter may be healthy or long dead, and only a user can tell. */
-function hasUnmanagedVoter({ assessments }: Findings): boolean {
+function hasUnmanagedVoter({ assessments }: Results): boolean {
   return assessments.some(
     ({ suffrage, live, refusal }) => suffrage === 'Voter' && !live && refusal.verdict === 'Unmanaged',
   );
 }
 
 /** Voters with desired pods that are not live, although there is a leader. */
-function missingVoters({ context, assessments }: Findings): readonly Assessment[] {
+function missingVoters({ context, assessments }: Results): readonly Assessment[] {
   if (!context.state.leader) return [];
   return assessments.filter(
     ({ suffrage, live, target }) => suffrage === 'Voter' && !live && isExpectedBack(target, context),
@@ -116,7 +120,7 @@ function missingVoters({ context, assessments }: Findings): readonly Assessment[
 }
 
 /** True if a quorum of live voters follows a leader. */
-export function quorumHealth({ context, assessments }: Findings): Finding {
+export function quorumHealth({ context, assessments }: Results): Reported {
   const { raft, state } = context;
   if (state.leader) {
     const { liveVoters, voters, quorum } = raft;
@@ -143,14 +147,14 @@ function adviceOn(reason: Reason, context: Context): string {
 }
 
 /** True if every StatefulSet whose highest ordinal is not protected can lose one pod. */
-export function scaleDownSafety(findings: Findings): Finding {
-  const { context, setRows } = findings;
+export function scaleDownSafety(results: Results): Reported {
+  const { context, setRows } = results;
   const { state, raft } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const tight = setRows.filter(({ row, mayShrink }) => mayShrink && row.minSafeReplicas >= row.replicas);
   const { voters, liveVoters, quorum } = raft;
   const counts = `${liveVoters.length} of ${voters.length} voters are live (quorum: ${quorum})`;
-  const finding: Finding =
+  const finding: Reported =
     tight.length > 0
       ? {
           status: 'False',
@@ -163,15 +167,15 @@ export function scaleDownSafety(findings: Findings): Finding {
           message: 'Every StatefulSet can be scaled down by one pod safely.',
         };
   const warnings = [
-    ...(tight.length > 0 ? memberlessSets(findings) : []),
+    ...(tight.length > 0 ? memberlessSets(results) : []),
     ...tight.flatMap(({ row }) => row.minSafeCause ?? []),
     ...setRows.flatMap(({ row }) => row.scaleDownWarning ?? []),
   ];
-  return { ...finding, message: [finding.message, ...warnings].join(' ') };
+  return { ...finding, message: sentences(finding.message, ...warnings) };
 }
 
 /** Explains a limit that the voter counts do not, as beside an Arc compactor that never joins. */
-function memberlessSets({ setRows, assessments }: Findings): readonly string[] {
+function memberlessSets({ setRows, assessments }: Results): readonly string[] {
   const withMembers = new Set(assessments.map(({ target }) => target.podOrdinal?.set));
   return setRows
     .filter(({ row }) => row.replicas > 0 && !withMembers.has(row.name))

@@ -3,10 +3,9 @@ import type { Assessment } from '../../assess/assessment.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { isDesired } from '../../model/observation.ts';
-import type { Finding } from '../../model/records.ts';
 import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { isHibernating } from '../../views/hibernation.ts';
-import type { Findings } from './findings.ts';
+import type { Reported, Results } from './results.ts';
 import { rejoining } from './progress.ts';
 
 const inSync = {
@@ -16,12 +15,12 @@ const inSync = {
 } as const;
 
 /** True if the members match the desired pods. False from when a member's pod is scaled away until its removal is verified. */
-export function membersSync(findings: Findings): Finding {
-  return membershipFault(findings) ?? blockedDeparture(findings) ?? describeDepartures(departing(findings)) ?? inSync;
+export function membersSync(results: Results): Reported {
+  return membershipFault(results) ?? blockedDeparture(results) ?? describeDepartures(departing(results)) ?? inSync;
 }
 
 /** What keeps the cluster from being Ready. A member that only waits for its pod to stop or for the delay does not. */
-export function membershipFault({ context, assessments, absentees }: Findings): Finding | undefined {
+export function membershipFault({ context, assessments, absentees }: Results): Reported | undefined {
   const { state, removalProgress } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const isPlanned = removalProgress.kind === 'inFlight' && removalProgress.record.planned === true;
@@ -41,14 +40,14 @@ export function membershipFault({ context, assessments, absentees }: Findings): 
 }
 
 /** A member without a desired pod that stays until a user acts. Scaling to 0 is meant to keep every member. */
-export function blockedDeparture(findings: Findings): Finding | undefined {
-  const { facts, settings } = findings.context;
-  const blocked = departing(findings).filter(({ refusal }) => refusal.verdict === 'Blocked');
+export function blockedDeparture(results: Results): Reported | undefined {
+  const { facts, settings } = results.context;
+  const blocked = departing(results).filter(({ refusal }) => refusal.verdict === 'Blocked');
   return isHibernating(facts, settings) ? undefined : describeDepartures(blocked);
 }
 
 /** The members whose pod is not desired, or has lost their data. */
-function departing({ context, assessments }: Findings): readonly Assessment[] {
+function departing({ context, assessments }: Results): readonly Assessment[] {
   return assessments.filter(({ target }) =>
     isDesired(target.podOrdinal, context.facts)
       ? hasLostDisk(target, context)
@@ -56,7 +55,7 @@ function departing({ context, assessments }: Findings): readonly Assessment[] {
   );
 }
 
-function describeDepartures(members: readonly Assessment[]): Finding | undefined {
+function describeDepartures(members: readonly Assessment[]): Reported | undefined {
   const [first] = members.toSorted(byProgress);
   if (!first) return undefined;
   const message = `Members not yet removed: ${namesOf(members)}. ${nextStep(members)}`;

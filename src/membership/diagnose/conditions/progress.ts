@@ -6,7 +6,7 @@ import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { cannotRemoveMessages } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
-import type { Findings } from './findings.ts';
+import type { Reported, Results } from './results.ts';
 import { storeAlarm } from './store-alarm.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
@@ -16,14 +16,13 @@ import type { Verdict } from '../../model/check.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
 import { knownMembers, labelIn } from '../../model/identity.ts';
 import { labelOf } from '../../../api/text.ts';
-import type { Finding } from '../../model/records.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 
 /**
  * True if a check blocks a member that should be removed, or that cannot be assessed. A member with a desired pod
  * counts only if its disk is lost.
  */
-export function removalBlocked({ context, assessments }: Findings): Finding {
+export function removalBlocked({ context, assessments }: Results): Reported {
   const [first, ...others] = assessments.filter(
     ({ refusal, target }) =>
       refusal.verdict === 'Blocked' && (!isDesired(target.podOrdinal, context.facts) || hasLostDisk(target, context)),
@@ -38,7 +37,7 @@ export function removalBlocked({ context, assessments }: Findings): Finding {
 export const stallAfter = 600_000;
 
 /** A problem that neither time nor a returning pod resolves. A user must change something. */
-export function stall(context: Context): Finding | undefined {
+export function stall(context: Context): Reported | undefined {
   const { facts, settings, memory, now, traits } = context;
   const conflict = conflictIn(facts, settings);
   if (conflict !== undefined) return stalled('TargetConflict', conflict);
@@ -90,26 +89,26 @@ function renamedVoter({ raft, state: { problem } }: Context): string | undefined
 }
 
 /** Lost disks should be detected, but one disk can never be read. The cluster is healthy, but a user must know. */
-export function disksUnseen({ facts: { disks } }: Context): Finding | undefined {
+export function disksUnseen({ facts: { disks } }: Context): Reported | undefined {
   const unseen = [...(disks?.pods.values() ?? [])].find((disk) => 'unknown' in disk && disk.isLasting);
   if (!unseen || !('unknown' in unseen)) return undefined;
   return stalled('DisksUnseen', `Cannot detect volume loss: ${unseen.unknown}.`);
 }
 
 /** A dead member stays until a user brings its pod back, accepts the loss of its data, or upgrades the store. */
-export function memberStuck({ assessments }: Findings): Finding | undefined {
+export function memberStuck({ assessments }: Results): Reported | undefined {
   for (const { verdict, reason, message } of assessments.map(({ refusal }) => refusal))
     if (verdict === 'Blocked' && (reason === 'DataAtRisk' || reason === 'StoreUnsupported'))
       return stalled(reason, message);
   return undefined;
 }
 
-function stalled(reason: StalledReason, message: string): Finding {
+function stalled(reason: StalledReason, message: string): Reported {
   return { status: 'True', reason, message };
 }
 
 /** Work in progress that completes without a user. */
-export function reconciliation({ context, assessments, absentees }: Findings): Finding | undefined {
+export function reconciliation({ context, assessments, absentees }: Results): Reported | undefined {
   const { removalProgress, facts } = context;
   const having = (verdict: Verdict) => assessments.filter(({ refusal }) => refusal.verdict === verdict);
   const [first, ...others] = [...having('Removing'), ...having('Waiting')];
@@ -124,13 +123,13 @@ export function reconciliation({ context, assessments, absentees }: Findings): F
 }
 
 /** A request for a member that is no longer listed can still hit it after a scale-up, and drop its replicas. */
-function lateRemoval(context: Context): Finding | undefined {
+function lateRemoval(context: Context): Reported | undefined {
   const request = harmfulRequest(context);
   return request && { status: 'True', reason: 'RemovalUnconfirmed', message: describePending(request, context) };
 }
 
 /** A pod that only waits until the store accepts its removed member again. */
-export function rejoining(absentees: Findings['absentees']): Finding | undefined {
+export function rejoining(absentees: Results['absentees']): Reported | undefined {
   const waiting = absentees.find(({ why }) => why === 'RejoinDelay');
   return waiting && { status: 'True', reason: 'Settling', message: `${waiting.pod}: ${waiting.message}` };
 }

@@ -1,0 +1,13 @@
+import type { Reason } from '../reasons.ts';
+
+/** Causes in the members and their pods, more specific than any reason. */
+const memberCauses = ['PodNotRunning'] as const;
+
+/** The same for the disruption guard. */
+const guardCauses = ['ControllerAsleep'] as const;
+
+/** Causes that only the plugin can see. */
+const reportCauses = ['StatusOutdated'] as const;
+
+/** Why a finding exists: one of these, or else the reason of its condition, member or pod. */
+export type Cause = Reason | (typeof memberCauses | typeof guardCauses | typeof reportCauses)[number];

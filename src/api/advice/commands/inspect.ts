@@ -1,0 +1,49 @@
+import { stored } from './builder.ts';
+import { named } from './names.ts';
+
+/** Steps that only read. */
+export const inspectCommands = {
+  DescribePod: stored(
+    'Reads',
+    named('namespace', 'pods'),
+    ({ namespace, pods }, { kubectl }) => kubectl`describe pod ${pods} -n ${namespace}`,
+  ),
+  DescribeStatefulSet: stored(
+    'Reads',
+    named('namespace', 'statefulSet'),
+    ({ namespace, statefulSet }, { kubectl }) => kubectl`describe statefulset ${statefulSet} -n ${namespace}`,
+  ),
+  DescribeRaftCluster: stored(
+    'Reads',
+    named('namespace', 'raftCluster'),
+    ({ namespace, raftCluster }, { kubectl }) => kubectl`describe raft ${raftCluster} -n ${namespace}`,
+  ),
+  ShowLog: stored(
+    'Reads',
+    named('namespace', 'pods'),
+    ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods}`,
+  ),
+  ShowPreviousLog: stored(
+    'Reads',
+    named('namespace', 'pods'),
+    ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} --previous`,
+  ),
+  ListPvcs: stored('Reads', named('namespace'), ({ namespace }, { kubectl }) => kubectl`get pvc -n ${namespace}`),
+  FollowRollout: stored(
+    'Reads',
+    named('namespace', 'statefulSet'),
+    ({ namespace, statefulSet }, { kubectl }) => kubectl`rollout status sts/${statefulSet} -n ${namespace}`,
+  ),
+  ShowStatus: stored(
+    'Reads',
+    named('namespace', 'raftCluster'),
+    ({ namespace, raftCluster }, { raft, target }) => raft`status ${target(raftCluster)} -n ${namespace}`,
+  ),
+  PreviewReplacement: stored(
+    'Reads',
+    named('namespace', 'raftCluster', 'pods'),
+    ({ namespace, raftCluster, pods }, { raft, target }) =>
+      raft`status ${target(raftCluster)} -n ${namespace} --replace ${pods}`,
+  ),
+  CheckInstallation: stored('Reads', named('namespace'), ({ namespace }, { raft }) => raft`check -n ${namespace}`),
+} as const;

@@ -1,0 +1,39 @@
+import { z } from 'zod';
+
+import { limits } from '../../limits.ts';
+
+/** No name can pass for a flag. */
+const objectName = z
+  .string()
+  .max(limits.objectName)
+  .regex(/^[a-z0-9][-a-z0-9.]*$/);
+
+const objectNames = z.array(objectName).max(limits.members);
+
+/** What a step in a status can name. The namespace and the RaftCluster are always those of the status. */
+export const stepNames = {
+  statefulSet: objectName.meta({ description: 'Name of the StatefulSet.' }),
+  pods: objectNames.min(1).meta({ description: 'Names of the pods.' }),
+  pvcs: objectNames.min(1).meta({ description: 'Names of the PVCs.' }),
+  overrides: objectNames.meta({ description: 'Those of the pods and PVCs that the deletion guard protects.' }),
+  member: z
+    .string()
+    .max(limits.memberId)
+    .regex(/^[^-\s]\S*$/)
+    .meta({ description: 'ID or name of the member.' }),
+  replicas: z.int32().min(0).meta({ description: 'The replicas to scale to.' }),
+  values: z
+    .array(z.string().max(limits.departure))
+    .max(limits.members)
+    .meta({ description: 'Other values that the step needs, such as an address.' }),
+} as const;
+
+const site = { namespace: objectName, raftCluster: objectName } as const;
+
+/** The schema of a step with these names. */
+export function named<Key extends keyof typeof stepNames | keyof typeof site>(...keys: readonly Key[]) {
+  const all = { ...stepNames, ...site };
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `fromEntries` forgets the keys
+  const shape = Object.fromEntries(keys.map((key) => [key, all[key]])) as Pick<typeof all, Key>;
+  return z.object(shape).readonly();
+}

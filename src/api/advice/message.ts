@@ -1,0 +1,52 @@
+import type { Cause } from './causes.ts';
+import { commandLine } from './command.ts';
+import { plainShell } from './commands/builder.ts';
+import type { Shell } from './commands/builder.ts';
+import type { Step } from './step.ts';
+import { partsOf } from './text.ts';
+import type { Detail, Evidence, Text } from './text.ts';
+
+/** What a user is told: a state, with its evidence and its steps. */
+export type Message = Text<MessagePart>;
+
+export type MessagePart = Step | Evidence | Detail | Diagnosed;
+
+/** Names the cause that the parts after it describe. It is not shown. */
+export interface Diagnosed {
+  readonly part: 'diagnosed';
+  readonly cause: Cause;
+  readonly subjects: readonly string[];
+  /** Why no step can be given, although the cause needs a person. */
+  readonly noStep?: string | undefined;
+}
+
+export function diagnosed(cause: Cause, subjects: readonly string[] = [], noStep?: string): Diagnosed {
+  return { part: 'diagnosed', cause, subjects, noStep };
+}
+
+export function stepsIn(message: Message | MessagePart): readonly Step[] {
+  return partsOf<MessagePart>(message).flatMap((part) =>
+    typeof part === 'object' && part.part === 'step' ? part : [],
+  );
+}
+
+/** As one line, for a status, an event, a log or JSON. Nothing may read the result. */
+export function render(message: Message | MessagePart, shell = plainShell): string {
+  if (typeof message === 'string') return message;
+  return partsOf<MessagePart>(message)
+    .map((part) => (typeof part === 'string' ? part : renderPart(part, shell)))
+    .join('');
+}
+
+function renderPart(part: MessagePart, shell: Shell): string {
+  if (part.part === 'diagnosed') return '';
+  if (part.part !== 'step') return part.text;
+  const line = commandLine(part.command, shell);
+  const forms = { backticks: ` \`${line}\``, parentheses: ` (${line})`, bare: ` ${line}` };
+  return `${leadOf(part)}${line === undefined ? '' : forms[part.form ?? 'backticks']}${part.tail ?? '.'}`;
+}
+
+/** The words before the command. */
+export function leadOf({ condition, lead }: Pick<Step, 'condition' | 'lead'>): string {
+  return condition === undefined ? lead : `${condition}, ${lead}`;
+}

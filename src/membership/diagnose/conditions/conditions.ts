@@ -1,0 +1,54 @@
+import { conditionTypes } from '../../../api/conditions.ts';
+import type { ConditionType } from '../../../api/conditions.ts';
+import type { ScalingPlan } from '../../plan/scaling.ts';
+import { quorumHealth, readiness, scaleDownSafety } from './health.ts';
+import { membersSync } from './members-sync.ts';
+import { disksUnseen, memberStuck, reconciliation, removalBlocked, stall } from './progress.ts';
+import type { Reported, Results } from './results.ts';
+
+/** The conditions that are present, in their order. */
+export function draftConditions(results: Results): readonly (readonly [ConditionType, Reported])[] {
+  const { context, guard } = results;
+  const health = quorumHealth(results);
+  const failing = stall(context);
+  const ongoing = failing
+    ? undefined
+    : (overdue(results.scaling) ?? reconciliation(results) ?? resizing(results.scaling));
+  const { reconciling, stalled } = failing ? { stalled: failing } : progressOf(ongoing, results);
+  const found: Record<ConditionType, Reported | undefined> = {
+    Ready: readiness(results, { health, stalled: failing, reconciling: ongoing }),
+    QuorumHealthy: health,
+    MembersInSync: membersSync(results),
+    ScaleDownSafe: scaleDownSafety(results),
+    RemovalBlocked: removalBlocked(results),
+    Scaled: results.scaling?.finding,
+    SizeContested: results.scaling?.contested,
+    DisruptionGuarded: guard.finding,
+    Reconciling: reconciling,
+    Stalled: stalled,
+    Suspended: undefined,
+  };
+  return conditionTypes.flatMap((type) => (found[type] ? [[type, found[type]] as const] : []));
+}
+
+/** At most one of the two conditions. An unreachable size or an overdue rollout needs a user, but the cluster is still Ready. */
+function progressOf(
+  ongoing: Reported | undefined,
+  results: Results,
+): { readonly reconciling?: Reported; readonly stalled?: Reported | undefined } {
+  const { guard } = results;
+  if (ongoing?.reason === 'ScalingBlocked' || ongoing?.reason === 'ScalingOverruled') return { stalled: ongoing };
+  // Whatever is ongoing may be waiting for that rollout.
+  if (ongoing) return guard.stalled ? { stalled: guard.stalled } : { reconciling: ongoing };
+  return { stalled: memberStuck(results) ?? disksUnseen(results.context) ?? guard.stalled };
+}
+
+/** A member that waits for its pod to be deleted is part of the wait, and must not hide that scaling has stalled. */
+function overdue(scaling: ScalingPlan | undefined): Reported | undefined {
+  return scaling?.isStalled === true ? resizing(scaling) : undefined;
+}
+
+function resizing(scaling: ScalingPlan | undefined): Reported | undefined {
+  if (!scaling || scaling.finding.status === 'True' || scaling.finding.reason === 'Hibernating') return undefined;
+  return { ...scaling.finding, status: 'True' };
+}

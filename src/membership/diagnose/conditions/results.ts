@@ -1,0 +1,15 @@
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import type { ConditionReport } from '../../model/records.ts';
+import type { GuardReport } from '../../plan/disruption/guard-state.ts';
+import type { ScalingPlan } from '../../plan/scaling.ts';
+import type { Draft } from '../explain.ts';
+
+/** The results of a reconcile, which the conditions summarise. */
+export interface Results extends ClusterAssessment {
+  /** Undefined unless `spec.replicas` is set. */
+  readonly scaling: ScalingPlan | undefined;
+  readonly guard: GuardReport;
+}
+
+/** What one condition reports. */
+export type Reported<Words = Draft> = ConditionReport<Words>;

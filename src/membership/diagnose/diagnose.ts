@@ -1,0 +1,74 @@
+import { findingOf } from '../../api/advice/finding.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import { stepsIn } from '../../api/advice/message.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { ranked } from '../../api/advice/ranking.ts';
+import type { ConditionType } from '../../api/conditions.ts';
+import type { Absentee } from '../assess/absentees.ts';
+import type { ClusterAssessment } from '../assess/assess.ts';
+import type { Assessment } from '../assess/assessment.ts';
+import { lastingProblemOf } from '../state/replica-problems.ts';
+import { draftConditions } from './conditions/conditions.ts';
+import type { Reported, Results } from './conditions/results.ts';
+import { explain } from './explain.ts';
+import { memberMessage } from './member-message.ts';
+
+/** What a reconcile has to tell its users, before any of it is rendered. */
+export interface Diagnosis {
+  readonly conditions: ReadonlyMap<ConditionType, Reported<Message>>;
+  readonly members: readonly (Assessment & { readonly message: Message })[];
+  readonly absentees: readonly (Omit<Absentee, 'message'> & { readonly message: Message })[];
+  /** What needs attention, the most important first. Empty for a healthy store. */
+  readonly findings: readonly Finding[];
+}
+
+/** Turns the facts and reasons of the layers below into findings and steps. */
+export function diagnose(results: Results): Diagnosis {
+  const conditions = new Map(
+    draftConditions(results).map(([type, draft]) => [type, { ...draft, message: explain(draft.message, results) }]),
+  );
+  const members = results.assessments.map((member) => ({
+    ...member,
+    message: explain(memberMessage(member, results), results),
+  }));
+  const absentees = results.absentees.map((pod) => ({ ...pod, message: explain(pod.message, results) }));
+  const found = [...ofConditions(conditions), ...ofPods(absentees, results), ...ofMembers(members, results)];
+  return { conditions, members, absentees, findings: ranked(found) };
+}
+
+/** The other conditions only sum up the members and pods. */
+function ofConditions(conditions: Diagnosis['conditions']): readonly Finding[] {
+  const [health, stalled, guard] = (['QuorumHealthy', 'Stalled', 'DisruptionGuarded'] as const).map((type) =>
+    conditions.get(type),
+  );
+  const needsAttention = [
+    [health?.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', health?.status !== 'True' && health],
+    [stalled?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', stalled],
+    ['DisruptionGuard', guard?.reason !== 'EvictionsAllowed' && guard],
+  ] as const;
+  return needsAttention.flatMap(([source, reported]) =>
+    reported ? findingOf({ source, cause: reported.reason, subjects: [] }, reported.message) : [],
+  );
+}
+
+/** Without a verified leader, the finding on quorum gives the cause for all pods. */
+function ofPods(absentees: Diagnosis['absentees'], { context }: ClusterAssessment): readonly Finding[] {
+  if (!context.state.leader) return [];
+  return absentees
+    .filter(({ isMissing, why, message }) => isMissing || why !== 'NotClustered' || stepsIn(message).length > 0)
+    .map(({ pod, why, isMissing, message }) =>
+      findingOf({ source: isMissing ? 'Membership' : 'Pod', cause: why, subjects: [pod] }, message),
+    );
+}
+
+function ofMembers(members: Diagnosis['members'], { context }: ClusterAssessment): readonly Finding[] {
+  return members
+    .filter(({ isDead }) => isDead || context.state.leader !== undefined)
+    .filter(
+      ({ live, target, message }) =>
+        !live || lastingProblemOf(target.id, context) !== undefined || stepsIn(message).length > 0,
+    )
+    .map(({ target, refusal, message }) =>
+      findingOf({ source: 'Member', cause: refusal.reason, subjects: [target.name || target.id] }, message),
+    );
+}

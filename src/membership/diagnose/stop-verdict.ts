@@ -1,0 +1,16 @@
+import type { StopVerdict } from '../../api/advice/step.ts';
+import type { ClusterAssessment } from '../assess/assess.ts';
+import { keepsVolumes } from '../views/volumes.ts';
+
+/**
+ * What the stop rule says about advising to delete these pods, and with `pvcs` their volumes too. Undefined if the step must be
+ * left out.
+ */
+export function stopVerdict(
+  { pods }: { readonly pods: readonly string[]; readonly pvcs?: readonly string[] },
+  { context }: ClusterAssessment,
+): StopVerdict | undefined {
+  const erases = pods.some((pod) => keepsVolumes(pod, context.facts) === false);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
+  return { loss: erases ? 'That erases its data, because it has no PVC that stays.' : undefined } as StopVerdict;
+}

@@ -1,0 +1,17 @@
+import type { Detail, Evidence, Text } from '../../api/advice/text.ts';
+import type { GuardSymptom } from './symptoms/guard.ts';
+import type { MemberSymptom } from './symptoms/members.ts';
+
+/** Why a check failed or a plan waits. It has no command: `diagnose` puts the advice for each symptom in its place. */
+export type Explanation = Text<SymptomPart | Evidence | Detail>;
+
+export type Symptom = MemberSymptom | GuardSymptom;
+
+export interface SymptomPart {
+  readonly part: 'symptom';
+  readonly symptom: Symptom;
+}
+
+export function symptom(facts: Symptom): SymptomPart {
+  return { part: 'symptom', symptom: facts };
+}
