@@ -41,9 +41,15 @@ export function render(message: Message | MessagePart, shell = plainShell): stri
 function renderPart(part: MessagePart, shell: Shell): string {
   if (part.part === 'diagnosed') return '';
   if (part.part !== 'step') return part.text;
-  const line = commandLine(part.command, shell);
-  const forms = { backticks: ` \`${line}\``, parentheses: ` (${line})`, bare: ` ${line}` };
-  return `${leadOf(part)}${line === undefined ? '' : forms[part.form ?? 'backticks']}${part.tail ?? '.'}`;
+  const line = lineOf(part, shell);
+  const forms = { backticks: `\`${line}\``, parentheses: `(${line})`, bare: line };
+  const words = [leadOf(part), line === undefined ? '' : forms[part.form ?? 'backticks']];
+  return `${words.filter(Boolean).join(' ')}${part.tail ?? '.'}`;
+}
+
+/** The command to paste. Undefined for a step that is only described. */
+export function lineOf({ command, via }: Step, shell = plainShell): string | undefined {
+  return commandLine(command, { ...shell, ...via });
 }
 
 /** The words before the command. */

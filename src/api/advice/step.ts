@@ -1,12 +1,14 @@
 import { leastRiskOf } from './command.ts';
 import type { Command, OtherCommand, StoppingCommand } from './command.ts';
-import type { Risk } from './commands/builder.ts';
+import type { Risk, Shell } from './commands/builder.ts';
 
 /** One thing that a person can do. Its wording is "`condition`, `lead` COMMAND`tail`". */
 export interface Step extends Wording {
   readonly part: 'step';
   readonly command: Command;
   readonly risk: Risk;
+  /** How the plugin names this step's store. One screen can be about several stores. */
+  readonly via?: Pick<Shell, 'store' | 'target'> | undefined;
 }
 
 export interface Wording {

@@ -1,6 +1,6 @@
 import { riskOf, uncheckedRisk } from '../../api/disruption-guard.ts';
 import type { Selected } from '../change/raft-clusters.ts';
-import { messageOf, Refusal } from '../io/outcome.ts';
+import { wordsOf, Refusal } from '../io/outcome.ts';
 import { requireYes } from '../io/user.ts';
 import { listAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
@@ -29,7 +29,7 @@ export async function readHandover(
     const { sets, rollouts } = await readRollouts({ ...session, namespace }, name);
     return { sets, risks: risksOf(rollouts) };
   } catch (error) {
-    return { sets: [], risks: [`Cannot check whether RaftCluster ${name} holds a rollout. ${messageOf(error)}`] };
+    return { sets: [], risks: [`Cannot check whether RaftCluster ${name} holds a rollout. ${wordsOf(error)}`] };
   }
 }
 

@@ -4,7 +4,7 @@ import type { CachedSet } from '../../controller/cache/projections.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import { CommandError, wordsOf, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { readCluster, readSet, reportOn } from './rollouts.ts';
@@ -37,7 +37,7 @@ export async function requestBypass(
       if (clock.now().monotonic >= deadline) throw new CommandError(whyUnrecorded(cluster, namespace));
     }
   } catch (error) {
-    const cause = interrupted?.aborted === true ? 'Interrupted.' : messageOf(error);
+    const cause = interrupted?.aborted === true ? 'Interrupted.' : wordsOf(error);
     const leftovers = (await Promise.all(sets.map(async (set) => withdraw(session, set, request)))).flat();
     if (leftovers.length > 0) throw new CommandError([cause, ...leftovers].join(' '));
     const message = `The bypass was cancelled. ${cause}`;
@@ -69,7 +69,7 @@ async function withdraw(session: Session, { name, namespace }: CachedSet, reques
     return [];
   } catch (error) {
     const command = sh`kubectl annotate sts/${name} -n ${namespace} ${bypassKey}-`;
-    return `The request could not be removed (${messageOf(error)}), and may apply to a later revision. Run \`${command}\`.`;
+    return `The request could not be removed (${wordsOf(error)}), and may apply to a later revision. Run \`${command}\`.`;
   }
 }
 

@@ -4,7 +4,7 @@ import { statefulSets } from '../../kube/resource.ts';
 import { outdatedPods } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import { scaledAwayPods } from '../../membership/plan/disruption/rollout/controller-work.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods } from '../kube/snapshot.ts';
 
@@ -35,7 +35,7 @@ export async function wakeController({ api, clock }: Session, set: CachedSet): P
   } catch (error) {
     const command = wakeCommand(name, namespace, formatMilliTime(clock.now().wall));
     throw new CommandError(
-      `StatefulSet ${name} is no longer held, but its controller may not have noticed (${messageOf(error)}). Run \`${command}\`.`,
+      `StatefulSet ${name} is no longer held, but its controller may not have noticed (${wordsOf(error)}). Run \`${command}\`.`,
     );
   }
 }

@@ -4,7 +4,7 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { parseTargets } from '../io/arguments.ts';
-import { CommandError, messageOf, Refusal, worstOf } from '../io/outcome.ts';
+import { CommandError, wordsOf, Refusal, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { forPluginUsers } from '../io/printed-commands.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
@@ -76,7 +76,7 @@ export async function changeEach(
   const { terminal, clock, output } = session;
   const failed = (error: unknown): Result => ({
     verdict: error instanceof Refusal ? 'findings' : 'unknown',
-    message: messageOf(error),
+    message: wordsOf(error),
   });
   const changed = [];
   for (const cluster of clusters) changed.push({ cluster, outcome: await change(cluster).catch(failed) });

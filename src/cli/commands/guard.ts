@@ -8,7 +8,7 @@ import { wakeController } from '../bypass/wake.ts';
 import { override } from '../change/ownership.ts';
 import { changeEach, conditionResult, dryRunResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
 import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
-import { messageOf } from '../io/outcome.ts';
+import { wordsOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { at } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
@@ -35,7 +35,7 @@ export async function liftGuard(
       await api.delete(podDisruptionBudgets, { ...budgetKey, uid: budget.metadata.uid });
     // The guard is lifted whether or not the controller can be woken.
     const failures = await Promise.all(
-      sets.map(async (set) => wakeController(session, set).then(() => undefined, messageOf)),
+      sets.map(async (set) => wakeController(session, set).then(() => undefined, wordsOf)),
     );
     const restore = sh`kubectl raft guard restore ${key.name} -n ${key.namespace}`;
     const done = `Guard lifted. Quorum is unprotected until you run \`${restore}\`.`;

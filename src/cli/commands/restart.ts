@@ -3,7 +3,7 @@ import type { RestartPlan } from '../../membership/plan/disruption/restart/resta
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import { CommandError, wordsOf, Refusal } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { storeWords } from '../io/printed-commands.ts';
 import type { StoreArguments } from '../io/printed-commands.ts';
@@ -55,7 +55,7 @@ export async function restart(session: Session, { kind, names }: Targets, flags:
       const evicted = report.evicted.length > 0 ? ` Evicted so far: ${report.evicted.join(', ')}.` : '';
       return {
         verdict: error instanceof Refusal ? 'findings' : 'unknown',
-        message: messageOf(error) + evicted,
+        message: wordsOf(error) + evicted,
       } as const;
     },
   );

@@ -4,7 +4,7 @@ import { statefulSets } from '../../kube/resource.ts';
 import { raftClustersIfAny } from '../discover/raft-clusters.ts';
 import { groupsIn } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
-import { messageOf, worstOf } from '../io/outcome.ts';
+import { wordsOf, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
 import { listPods } from '../kube/snapshot.ts';
@@ -94,7 +94,7 @@ async function reportOn(
     return withDeletingPvcs(reportFromPods(inspection), deleting, pods);
   } catch (error) {
     const about = { namespace, name, store: type, statefulSets: group.map((each) => each.set.name) };
-    const causes = [messageOf(error)];
+    const causes = [wordsOf(error)];
     return { ...about, verdict: 'unknown', summary: 'Cannot query the pods.', members: [], notes: causes, causes };
   }
 }

@@ -2,7 +2,7 @@ import { maxAccountUsers } from '../../api/spec-admin.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { MessagingUser } from '../../ports/messaging.ts';
 import type { SecretFlag, StoreFlags } from '../io/arguments.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import { textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import { managesAny, raftClustersNear } from './raft-clusters.ts';
@@ -42,7 +42,7 @@ export async function findAccountUsers(api: Api, query: Query): Promise<AccountU
     values.readErrors.add('Its RaftCluster references account users. Pass --use-secrets to use them.');
   } catch (error) {
     if (!(error instanceof CommandError || error instanceof KubeError)) throw error;
-    values.readErrors.add(messageOf(error));
+    values.readErrors.add(wordsOf(error));
   }
   return undefined;
 }

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 
 import { stores } from '../../api/stores.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import type { AccountUsers } from './account-users.ts';
 import { derivedKeyPair, namedKeyPair } from './certificates.ts';
 import { Container } from '../../controller/observe/container.ts';
@@ -98,7 +98,7 @@ async function namedLogin({ flags, values, workload }: CredentialQuery): Promise
 async function readToken(path: string): Promise<ResolvedValue> {
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
     // Omit the path, which may be a token pasted by mistake.
-    throw new CommandError(`Cannot read the file of --token-file: ${messageOf(error).replace(/,.*/s, '')}.`);
+    throw new CommandError(`Cannot read the file of --token-file: ${wordsOf(error).replace(/,.*/s, '')}.`);
   });
   if (text.trim() === '') throw new CommandError(`File ${path} is empty.`);
   return literal(`file ${path}`, text.trim());

@@ -3,7 +3,7 @@ import type { MessagingUser } from '../../ports/messaging.ts';
 import type { AdminNode } from '../../stores/common/driver.ts';
 import { profiles } from '../discover/stores.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { messageOf } from '../io/outcome.ts';
+import { wordsOf } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import type { Inspection } from './inspect.ts';
 import { withNodes } from './observe.ts';
@@ -15,7 +15,7 @@ import { Tunnels } from './tunnels.ts';
  */
 export async function clientPortProblems(session: Session, inspection: Inspection): Promise<readonly string[]> {
   const { access, discovered, snapshot, context } = inspection;
-  const { describeFailure = messageOf } = profiles[discovered.group[0].type].messaging ?? {};
+  const { describeFailure = wordsOf } = profiles[discovered.group[0].type].messaging ?? {};
   const responding = context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
   const pod = responding.find(({ ready }) => ready) ?? responding[0];
   if (!discovered.clientPort || !pod) return [];

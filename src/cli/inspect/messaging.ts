@@ -1,6 +1,6 @@
 import { MessagingError } from '../../ports/messaging.ts';
 import type { ConnectMessaging } from '../../ports/messaging.ts';
-import { messageOf } from '../io/outcome.ts';
+import { wordsOf } from '../io/outcome.ts';
 import type { Tunnels } from './tunnels.ts';
 
 /** Milliseconds for a login through a tunnel, which takes several round trips, and for each request. */
@@ -12,7 +12,7 @@ export function createTunnelMessaging(tunnels: Tunnels, readOnlySubjects: readon
     // Loaded on demand, because few commands need it.
     const { createMessaging } = await import('../../messaging/client.ts');
     const tunnel = await tunnels.take(target.peer, target.port).catch((error: unknown) => {
-      throw new MessagingError('unreachable', messageOf(error).replace(/\.$/, ''));
+      throw new MessagingError('unreachable', wordsOf(error).replace(/\.$/, ''));
     });
     const connection = await createMessaging(async () => tunnel)({ ...target, timeout });
     return {

@@ -9,7 +9,7 @@ import { ConnectionPool } from '../../http/connection-pool.ts';
 import type { Connection } from '../../http/connection-pool.ts';
 import { Connector } from '../../http/connector.ts';
 import type { HttpClient, HttpClientOptions, HttpRequest, TlsOptions } from '../../ports/http.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Forward, Tunnel } from '../kube/port-forward.ts';
 
@@ -39,7 +39,7 @@ export class Tunnels {
         this.#pods.set(pod.uid, pod);
       } catch (error) {
         if (error instanceof Forbidden) throw error;
-        this.#failures.set(pod.uid, messageOf(error));
+        this.#failures.set(pod.uid, wordsOf(error));
       }
     };
     await Promise.all(pods.map(prepare));

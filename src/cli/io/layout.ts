@@ -1,8 +1,15 @@
 /** Breaks messages into short lines. A command gets a line of its own and is never wrapped, so that it can be copied. */
+import type { Shell } from '../../api/advice/commands/builder.ts';
+import { leadOf, lineOf, render } from '../../api/advice/message.ts';
+import type { Message, MessagePart } from '../../api/advice/message.ts';
+import { partsOf } from '../../api/advice/text.ts';
 import type { Verdict } from './outcome.ts';
 import { splitAtCommands } from './printed-commands.ts';
 
-export type Span = string | { readonly text: string; readonly tone: Verdict };
+export type Span = Message | { readonly text: Message; readonly tone: Verdict };
+
+/** A span as it is shown. */
+export type Run = string | { readonly text: string; readonly tone: Verdict };
 
 /** Text to the right of a lead, which is never wrapped. */
 export interface Hanging {
@@ -18,12 +25,15 @@ export type Line = Span | readonly Span[] | Hanging;
 export interface Page {
   readonly width: number;
   readonly wrapsRows: boolean;
+  readonly shell: Shell;
   /** Gives text as it is shown, which can be longer. */
   readonly printable: (text: string) => string;
+  /** Adds the cluster flags to commands in plain strings. */
+  readonly complete: (text: string) => string;
 }
 
 /** A line of a script or of help, which is printed as it is. */
-export function verbatim(text: string): Line {
+export function verbatim(text: Message): Line {
   return { lead: [text], body: [] };
 }
 
@@ -32,9 +42,10 @@ const minRoom = 20;
 const step = 2;
 
 /** The lines of the screen. Only the first is not indented, so text from the cluster cannot pose as another entry. */
-export function layOut(line: Line, { width, wrapsRows, printable }: Page): readonly (readonly Span[])[] {
+export function layOut(line: Line, page: Page): readonly (readonly Run[])[] {
+  const { width, wrapsRows, printable } = page;
   const { lead: given, body, isRow = false } = asHanging(line);
-  const shown = (span: Span) => withText(span, printable(textOf(span)));
+  const shown = (span: Span) => withText(span, printable(inline(messageIn(span), page)));
   const lead = given.map(shown);
   const leadWidth = plain(lead).length;
   const fits = leadWidth + plain(body.map(shown)).length <= width;
@@ -42,24 +53,25 @@ export function layOut(line: Line, { width, wrapsRows, printable }: Page): reado
 
   const isBeside = leadWidth === 0 || width - leadWidth >= minRoom;
   const indent = isBeside && leadWidth > 0 ? leadWidth : step;
-  const lines = blocksOf(body).flatMap((block, index) => {
+  const lines = blocksOf(body, page).flatMap((block, index) => {
     if (typeof block === 'string') return [[' '.repeat(step), printable(block)]];
-    return fill(block.map(shown), width - (index === 0 && isBeside ? leadWidth : indent), width - indent);
+    const runs = block.map((run) => withText(run, printable(textOf(run))));
+    return fill(runs, width - (index === 0 && isBeside ? leadWidth : indent), width - indent);
   });
   const [first = [], ...rest] = isBeside ? lines : [[], ...lines];
   return [[...lead, ...first], ...rest.map((spans) => [' '.repeat(indent), ...spans])];
 }
 
 function asHanging(line: Line): Hanging {
-  if (typeof line === 'string' || 'text' in line) return { lead: [], body: [line] };
+  if (typeof line === 'string' || 'text' in line || 'parts' in line) return { lead: [], body: [line] };
   return 'lead' in line ? line : { lead: [], body: line };
 }
 
 /** Runs of prose, and the commands between them as strings. */
-function blocksOf(spans: readonly Span[]): readonly (readonly Span[] | string)[] {
-  const blocks: (Span[] | string)[] = [];
+function blocksOf(spans: readonly Span[], page: Page): readonly (readonly Run[] | string)[] {
+  const blocks: (Run[] | string)[] = [];
   for (const span of spans)
-    for (const { text, isCommand } of splitAtCommands(textOf(span))) {
+    for (const { text, isCommand } of piecesOf(messageIn(span), page)) {
       const last = blocks.at(-1);
       if (isCommand) blocks.push(text);
       else if (Array.isArray(last)) last.push(withText(span, text));
@@ -68,10 +80,50 @@ function blocksOf(spans: readonly Span[]): readonly (readonly Span[] | string)[]
   return blocks;
 }
 
+/** The prose and the commands of a message. The punctuation around a command becomes a colon before it. */
+function piecesOf(message: Message, page: Page): readonly { readonly text: string; readonly isCommand: boolean }[] {
+  const pieces: { text: string; isCommand: boolean }[] = [];
+  let prose = '';
+  const endProse = (): string => (pieces.length === 0 ? prose : prose.replace(/^[.,]? */, ''));
+  const addCommand = (line: string, lead: string, tail: string) => {
+    prose += lead;
+    const before = endProse().trimEnd();
+    pieces.push({ text: before.replace(/(?<=[^:.])$/, ':'), isCommand: false }, { text: line, isCommand: true });
+    prose = tail;
+  };
+  for (const part of partsOf<MessagePart>(message)) {
+    if (typeof part === 'string') {
+      for (const { text, isCommand } of splitAtCommands(part))
+        if (isCommand) addCommand(page.complete(text), '', '');
+        else prose += page.complete(text);
+      continue;
+    }
+    const line = part.part === 'step' ? lineOf(part, page.shell) : undefined;
+    if (part.part === 'step' && line !== undefined) addCommand(line, leadOf(part), part.tail ?? '.');
+    else prose += part.part === 'evidence' ? quoted(part.text) : render(part);
+  }
+  pieces.push({ text: endProse(), isCommand: false });
+  return pieces.filter(({ text }) => text !== '');
+}
+
+/** With its commands in their sentences. */
+function inline(message: Message, { shell, complete }: Page): string {
+  const shown = (part: string | MessagePart) => {
+    if (typeof part === 'string') return complete(part);
+    return part.part === 'evidence' ? quoted(part.text) : render(part, shell);
+  };
+  return partsOf<MessagePart>(message).map(shown).join('');
+}
+
+/** A phrase such as "connection refused" ends our sentence. What could pass for our advice gets quotation marks. */
+function quoted(words: string): string {
+  return /[.!?] +\S|`|kubectl /.test(words) ? `"${words}"` : words;
+}
+
 /** A sentence that does not fit on the current line starts a new one, so that few are broken. */
-function fill(spans: readonly Span[], firstRoom: number, room: number): readonly (readonly Span[])[] {
+function fill(spans: readonly Run[], firstRoom: number, room: number): readonly (readonly Run[])[] {
   const text = plain(spans);
-  const lines: (readonly Span[])[] = [];
+  const lines: (readonly Run[])[] = [];
   for (let start = 0; start < text.length;) {
     const end = start + lineLength(text.slice(start), lines.length === 0 ? firstRoom : room);
     lines.push(slice(spans, start, end));
@@ -90,7 +142,7 @@ function lineLength(text: string, room: number): number {
   return sentences ?? (words > 0 ? words : (/^ *[^ ]*/.exec(text)?.[0].length ?? text.length));
 }
 
-function slice(spans: readonly Span[], start: number, end: number): readonly Span[] {
+function slice(spans: readonly Run[], start: number, end: number): readonly Run[] {
   let offset = 0;
   return spans.flatMap((span) => {
     const text = textOf(span).slice(Math.max(0, start - offset), Math.max(0, end - offset));
@@ -100,11 +152,15 @@ function slice(spans: readonly Span[], start: number, end: number): readonly Spa
 }
 
 export function textOf(span: Span): string {
-  return typeof span === 'string' ? span : span.text;
+  return render(messageIn(span));
 }
 
-function withText(span: Span, text: string): Span {
-  return typeof span === 'string' ? text : { ...span, text };
+function messageIn(span: Span): Message {
+  return typeof span === 'object' && 'tone' in span ? span.text : span;
+}
+
+function withText(span: Span, text: string): Run {
+  return typeof span === 'object' && 'tone' in span ? { tone: span.tone, text } : text;
 }
 
 function plain(spans: readonly Span[]): string {

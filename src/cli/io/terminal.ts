@@ -2,11 +2,15 @@ import { styleText } from 'node:util';
 
 import { stringify } from 'yaml';
 
+import { render } from '../../api/advice/message.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { text as words } from '../../api/advice/text.ts';
 import { withPaths } from '../../api/links.ts';
 import type { Environment } from '../../http/proxy-from-environment.ts';
 import { layOut, textOf } from './layout.ts';
-import type { Line, Span } from './layout.ts';
+import type { Line, Run, Span } from './layout.ts';
 import { withClusterFlags } from './printed-commands.ts';
+import { clusterShell } from './steps.ts';
 
 export type Format = 'json' | 'yaml';
 
@@ -64,16 +68,20 @@ export class Terminal {
     return this.#noteRows + this.#rowsOf(this.#out, lines) < screenSize.rows;
   }
 
+  /** A `Message` in the data becomes a string. */
   printData(data: unknown, format: Format): void {
-    this.#writeData(
-      mapStrings(data, (text) => this.#printable(text)),
-      format,
-    );
+    const shell = clusterShell(this.#clusterFlags);
+    const shown = (message: Message) =>
+      escapeText(typeof message === 'string' ? withClusterFlags(message, this.#clusterFlags) : render(message, shell));
+    this.#writeData(mapMessages(data, shown), format);
   }
 
   /** Prints an object that may be applied again, so commands in its annotations stay as they are. */
   printManifest(manifest: object, format: Format): void {
-    this.#writeData(mapStrings(manifest, escapeText), format);
+    this.#writeData(
+      mapMessages(manifest, (message) => escapeText(render(message))),
+      format,
+    );
   }
 
   #writeData(safe: unknown, format: Format): void {
@@ -95,28 +103,27 @@ export class Terminal {
     this.progress(progress);
   }
 
-  error(message: string): void {
+  error(message: Message): void {
     this.progress('');
-    this.note(`error: ${message}`);
+    this.note(words`error: ${message}`);
   }
 
   /** A line on standard error that the next output replaces. Only on a terminal. */
-  progress(text: string): void {
+  progress(message: Message): void {
+    const text = render(message);
     if (!this.#hasProgress || text === this.#progress) return;
     this.#progress = text;
     // Only one line can be erased.
     this.#err.write(eraseLine + escapeText(withPaths(text)).slice(0, this.#widthOf(this.#err) - 1));
   }
 
-  #printable(text: string): string {
-    return escapeText(withClusterFlags(text, this.#clusterFlags));
-  }
-
-  #layOut(stream: Stream, lines: readonly Line[]): readonly (readonly Span[])[] {
+  #layOut(stream: Stream, lines: readonly Line[]): readonly (readonly Run[])[] {
     const page = {
       width: this.#widthOf(stream),
       wrapsRows: stream.isTTY === true,
-      printable: (text: string) => this.#printable(text),
+      shell: clusterShell(this.#clusterFlags),
+      printable: escapeText,
+      complete: (text: string) => withClusterFlags(text, this.#clusterFlags),
     };
     return lines.flatMap((line) => layOut(line, page));
   }
@@ -128,12 +135,12 @@ export class Terminal {
   }
 
   #write(stream: Stream, lines: readonly Line[], hasColour: boolean): void {
-    const render = (span: Span) =>
+    const paint = (span: Run) =>
       hasColour && typeof span !== 'string'
         ? styleText(colours[span.tone], span.text, { validateStream: false })
         : textOf(span);
     const rows = this.#layOut(stream, lines);
-    stream.write(rows.map((spans) => `${spans.map(render).join('').trimEnd()}\n`).join(''));
+    stream.write(rows.map((spans) => `${spans.map(paint).join('').trimEnd()}\n`).join(''));
   }
 
   /** A pseudo-terminal without a size reports 0 columns. */
@@ -165,6 +172,11 @@ export function escapeText(text: string): string {
 }
 
 /** Data is escaped too: JSON and YAML would pass some of these characters, and `jq -r` restores all. */
-function mapStrings(data: unknown, change: (text: string) => string): unknown {
-  return JSON.parse(JSON.stringify(data, (_, value: unknown) => (typeof value === 'string' ? change(value) : value)));
+function mapMessages(data: unknown, change: (message: Message) => string): unknown {
+  return JSON.parse(JSON.stringify(data, (_, value: unknown) => (isMessage(value) ? change(value) : value)));
+}
+
+function isMessage(value: unknown): value is Message {
+  if (typeof value !== 'object' || value === null) return typeof value === 'string';
+  return 'parts' in value && Array.isArray(value.parts);
 }

@@ -15,7 +15,7 @@ import { pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import { withRetries } from './retry.ts';
 
 export { at, listAt, textAt } from '../../kube/kube-object.ts';
@@ -206,7 +206,7 @@ export class Api {
     return withRetries(this.#clock, kind, async () => {
       // An exec plugin may prompt for a login, which must not count against the timeout.
       await this.#connection.authorize(false).catch((cause: unknown) => {
-        throw new KubeError('unauthorized', `Cannot load the credentials: ${messageOf(cause)}`);
+        throw new KubeError('unauthorized', `Cannot load the credentials: ${wordsOf(cause)}`);
       });
       return send({ timeout: this.#timeout });
     });

@@ -10,7 +10,7 @@ import type { KubeConnection } from '../../kube/kube-config.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { pods } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import { Forbidden } from './api.ts';
 import { withRetries } from './retry.ts';
 
@@ -44,9 +44,9 @@ export function portForwarder(connection: KubeConnection, clock: Clock, timeout 
       return tunnel;
     } catch (error) {
       socket.destroy();
-      const status = Number(/response: (\d+)$/.exec(messageOf(error))?.[1]);
+      const status = Number(/response: (\d+)$/.exec(wordsOf(error))?.[1]);
       if (status === 401 && !fresh) return open(to, true);
-      throw new KubeError('network', messageOf(error), { status: status || undefined });
+      throw new KubeError('network', wordsOf(error), { status: status || undefined });
     } finally {
       deadline.cancel();
     }
@@ -55,7 +55,7 @@ export function portForwarder(connection: KubeConnection, clock: Clock, timeout 
   return async (to) =>
     withRetries(clock, 'read', async () => open(to, false)).catch((error: unknown) => {
       if (!(error instanceof KubeError && error.status === 403))
-        throw new CommandError(`Port forwarding failed: ${messageOf(error)}.`);
+        throw new CommandError(`Port forwarding failed: ${wordsOf(error)}.`);
       // A WebSocket starts with GET. Kubernetes 1.35 and newer also require create.
       const { namespace } = to;
       throw new Forbidden({ verb: 'get and create', resource: pods, subresource: 'portforward', namespace });

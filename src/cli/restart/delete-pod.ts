@@ -2,7 +2,7 @@ import { allowDeletionKey } from '../../api/deletion-guard.ts';
 import { sh } from '../../api/shell.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
 import { pods } from '../../kube/resource.ts';
-import { CommandError, messageOf } from '../io/outcome.ts';
+import { CommandError, wordsOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Pod } from '../kube/snapshot.ts';
@@ -40,7 +40,7 @@ async function removeOverride(api: Api, { namespace, name, uid }: Target): Promi
   } catch (error) {
     const command = sh`kubectl annotate pod ${name} -n ${namespace} ${allowDeletionKey}-`;
     throw new CommandError(
-      `Pod ${name} may still have the annotation that allows its deletion (${messageOf(error)}). Run \`${command}\`.`,
+      `Pod ${name} may still have the annotation that allows its deletion (${wordsOf(error)}). Run \`${command}\`.`,
     );
   }
 }
