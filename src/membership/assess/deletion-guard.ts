@@ -28,13 +28,23 @@ export function deletionGuardAfter(context: Polled | Unpolled): Lists | undefine
   return joined(context.state.committed && isSameCluster(before, now, context) ? noLists : before, now);
 }
 
+/** Those of these pods and PVCs whose deletion the guard would refuse: the `overrides` of a step that deletes them. */
+export function guardedAmong(
+  { pods = [], pvcs = [] }: { readonly pods?: readonly string[]; readonly pvcs?: readonly string[] },
+  context: Polled,
+): string[] {
+  const { deletionGuard } = context.settings;
+  const lists = deletionGuardAfter(context) ?? noLists;
+  return [
+    ...pvcs.filter((name) => deletionGuard?.volumes === true && lists.persistentVolumeClaims.includes(name)),
+    ...pods.filter((name) => deletionGuard?.pods === true && lists.pods.includes(name)),
+  ];
+}
+
 /** What must precede a suggested command that deletes these objects. Empty unless the guard would refuse that. */
 export function overrideFor(kind: 'pvc' | 'pod', names: readonly string[], context: Polled): string {
-  const { deletionGuard, namespace } = context.settings;
-  const [field, list] = kind === 'pvc' ? (['volumes', 'persistentVolumeClaims'] as const) : (['pods', 'pods'] as const);
-  const listed = deletionGuard?.[field] === true ? deletionGuardAfter(context)?.[list] : undefined;
-  const refused = names.filter((name) => listed?.includes(name));
-  return refused.length > 0 ? `${allowDeletionCommand(kind, refused, namespace)} && ` : '';
+  const refused = guardedAmong(kind === 'pvc' ? { pvcs: names } : { pods: names }, context);
+  return refused.length > 0 ? `${allowDeletionCommand(kind, refused, context.settings.namespace)} && ` : '';
 }
 
 /** Without a verified leader any known voter may be live. Until a member is known, any PVC may hold data. */

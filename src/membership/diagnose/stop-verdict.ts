@@ -7,7 +7,7 @@ import { keepsVolumes } from '../views/volumes.ts';
  * left out.
  */
 export function stopVerdict(
-  { pods }: { readonly pods: readonly string[]; readonly pvcs?: readonly string[] },
+  { pods = [] }: { readonly pods?: readonly string[]; readonly pvcs?: readonly string[] },
   { context }: ClusterAssessment,
 ): StopVerdict | undefined {
   const erases = pods.some((pod) => keepsVolumes(pod, context.facts) === false);
