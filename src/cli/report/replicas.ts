@@ -1,3 +1,6 @@
+import { explain } from '../../membership/diagnose/explain.ts';
+import { render } from '../../api/advice/message.ts';
+
 /** What a report says about a store whose members hold replicas of streams. For other stores, nothing. */
 import { patchCommand } from '../../api/manual-change.ts';
 import { describeReplicaProblems } from '../../api/replica-problems.ts';
@@ -119,9 +122,10 @@ function firstRefusal(stopping: readonly Target[], context: Context): readonly s
   for (const target of stopping) {
     const refusal = firstFailure(checks, target, context);
     if (refusal?.verdict !== 'Blocked') continue;
-    const message = refusal.message.replace(referToList(target, context), '');
+    const whole = render(explain(refusal.message, assess(context)));
+    const message = whole.replace(referToList(target, context), '');
     const [first] = manualSteps(target, context);
-    if (!first || message === refusal.message) return [message];
+    if (!first || message === whole) return [message];
     return [message.replace(` ${describeCommand(first)}`, ''), ...commandList(target, context)];
   }
   return [];

@@ -1,3 +1,6 @@
+import { assess } from '../../membership/assess/assess.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
+import { render } from '../../api/advice/message.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { loadsAfter, refuseScaleDown } from '../../membership/data/room-checks.ts';
 import { describeLoad, headroomPercent } from '../../membership/data/room.ts';
@@ -34,9 +37,10 @@ export function roomOf(stopped: readonly MemberReport[], context: Context): Room
     limitBytes: capacity.limit,
   }));
   const details = { headroomPercent, members };
+  const cause = refusal && render(explain(refusal.message, assess(context)));
   if (refusal?.verdict === 'Blocked')
-    return { fits: false, message: `Planned scaling would not start. ${refusal.message}`, ...details };
-  if (refusal) return { message: `The room is unknown, so planned scaling would wait. ${refusal.message}`, ...details };
+    return { fits: false, message: `Planned scaling would not start. ${cause}`, ...details };
+  if (refusal) return { message: `The room is unknown, so planned scaling would wait. ${cause}`, ...details };
   const [fullest] = loads;
   return fullest && { fits: true, message: `There is room for planned scaling: ${describeLoad(fullest)}`, ...details };
 }

@@ -1,3 +1,5 @@
+import type { Explanation } from '../model/explanation.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
 import { firstFailure, refuse } from '../model/check.ts';
@@ -45,8 +47,8 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
 }
 
 /** The verdict's message, with the end of the wait if that is known. */
-export function describeVerdict({ refusal: { message }, removableAt }: Assessment): string {
-  return removableAt === undefined ? message : `${message} Next check at ${removableAt}.`;
+export function describeVerdict({ refusal: { message }, removableAt }: Assessment): Explanation {
+  return removableAt === undefined ? message : text`${message} Next check at ${removableAt}.`;
 }
 
 /** The member is kept because its pod is desired, although the pod may never recover. */
@@ -67,15 +69,19 @@ function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
   }
   if (!removalProgress.overdue)
     return refuse('Removing', 'RemovingVoter', `Removal started at ${startedAt} and is being verified.`);
-  const message = `The removal request sent at ${startedAt} cannot be verified yet: ${whyUnverified(id, context)}`;
-  return refuse('Removing', 'RemovalUnconfirmed', message + lateRemovalAdvice(removalProgress.record, context));
+  const message = text`The removal request sent at ${startedAt} cannot be verified yet: ${whyUnverified(id, context)}`;
+  return refuse(
+    'Removing',
+    'RemovalUnconfirmed',
+    text`${message}${lateRemovalAdvice(removalProgress.record, context)}`,
+  );
 }
 
 /** Adds what the removal risks, while a user can still prevent it. */
 function withWarning(refusal: Refusal, target: Target, context: Context): Refusal {
   if (refusal.verdict === 'Removing' || isDesired(target.podOrdinal, context.facts)) return refusal;
   const warning = dataPolicyOf(context).removalWarning(target, context);
-  return warning === undefined ? refusal : { ...refusal, message: `${refusal.message} ${warning}` };
+  return warning === undefined ? refusal : { ...refusal, message: sentences(refusal.message, warning) };
 }
 
 /** Adds that an earlier request may still remove the member. */
@@ -85,11 +91,11 @@ function withPending(refusal: Refusal, { id }: Target, context: Context): Refusa
   const message = describePending(request, context);
   return refusal.verdict === 'Keep'
     ? refuse('Removing', 'RemovalUnconfirmed', message)
-    : { ...refusal, message: `${refusal.message} ${message}` };
+    : { ...refusal, message: sentences(refusal.message, message) };
 }
 
 /** Why an overdue removal is verified neither as done nor as failed. */
-function whyUnverified(id: string, { state, raft }: Context): string {
+function whyUnverified(id: string, { state, raft }: Context): Explanation {
   if (state.problem) return state.problem.message;
   if (state.disagreement) return state.disagreement.message;
   if (raft.configuration.some((member) => member.id === id)) return 'the leader must be queried again.';

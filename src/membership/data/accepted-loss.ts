@@ -1,5 +1,6 @@
-import { limits } from '../../api/limits.ts';
-import { withPaths } from '../../api/links.ts';
+import type { Explanation } from '../model/explanation.ts';
+import { symptom } from '../model/explanation.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { patchCommand } from '../../api/manual-change.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
@@ -55,13 +56,7 @@ export function acceptLoss(
   );
 }
 
-/** Joins the sentences. If they are too long for a message, the first is cut, so that the commands stay whole. */
-export function fitted([first, ...rest]: readonly [string, ...(string | undefined)[]]): string {
-  const tail = rest.filter((sentence) => sentence !== undefined).join(' ');
-  const room = Math.max(limits.text - labelAllowance - withPaths(tail).length, shortestRisk);
-  return `${first.length > room ? `${first.slice(0, room - 1)}…` : first} ${tail}`;
+/** What a member holds, and then why it stays. */
+export function heldBy(risk: string, ...rest: readonly (Explanation | undefined)[]): Explanation {
+  return sentences(symptom({ kind: 'ReplicasHeld', risk }), ...rest);
 }
-
-/** Characters for what a condition puts in front of a member's message. */
-const labelAllowance = 130;
-const shortestRisk = 120;

@@ -1,3 +1,5 @@
+import type { Explanation } from '../model/explanation.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { upgradePath } from '../../api/stores.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import type { ReplicaGroup, UserCommand } from '../model/evidence.ts';
@@ -55,8 +57,11 @@ export function versionEvacuates(target: Target, context: DataInputs): Refusal |
   const old = raft.views.find(({ view }) => view.replicas?.canEvacuate !== true);
   if (!old) return undefined;
   return blocked(
-    `${settings.store.name} ${old.view.version} cannot evacuate a member, so only one without ${nounOf(context)}s is removed. ` +
-      `${upgradeAdvice(context)}, or move them yourself (docs/stores/nats.md#scale-down-before-215).${firstMove(target, context)}`,
+    sentences(
+      `${settings.store.name} ${old.view.version} cannot evacuate a member, so only one without ${nounOf(context)}s is removed.`,
+      `${upgradeAdvice(context)}, or move them yourself (docs/stores/nats.md#scale-down-before-215).`,
+      firstMove(target, context),
+    ),
   );
 }
 
@@ -67,13 +72,13 @@ export function upgradeAdvice({ raft, settings }: DataInputs): string {
 }
 
 /** A move by hand has the risks of an evacuation, so its command is given only if the other checks pass. */
-function firstMove(target: Target, context: DataInputs): string {
+function firstMove(target: Target, context: DataInputs): Explanation {
   const groups = groupsToMove(target, context);
   const [command, ...others] = groups.flatMap((group) => group.moveCommand?.(target.id) ?? []);
   if (!command) return '';
   // The other checks would find no receiver for a group that is moving.
   const obstacle = describeMoveInProgress(groups) ?? firstFailure(manualMoveChecks, target, context)?.message;
-  return ` ${obstacle ?? describeCommand(command) + (others.length > 0 ? referToList(target, context) : '')}`;
+  return obstacle ?? describeCommand(command) + (others.length > 0 ? referToList(target, context) : '');
 }
 
 /** One command that a user can run now. */
@@ -164,10 +169,10 @@ function namesOf(groups: readonly ReplicaGroup[]): string {
 }
 
 /** The cause may end by itself, so no user is called before the deadline. */
-function waiting(message: string): Refusal {
+function waiting(message: Explanation): Refusal {
   return refuse('Waiting', 'DataAtRisk', message);
 }
 
-function blocked(message: string): Refusal {
+function blocked(message: Explanation): Refusal {
   return refuse('Blocked', 'DataAtRisk', message);
 }

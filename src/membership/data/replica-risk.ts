@@ -1,8 +1,10 @@
+import type { Explanation } from '../model/explanation.ts';
+import { text } from '../../api/advice/text.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import { podOrdinalOf } from '../model/identity.ts';
 import { scaleCommand } from '../model/scale-command.ts';
 import type { Context } from '../state/context.ts';
-import { acceptLoss, departureId, fitted, isAccepted } from './accepted-loss.ts';
+import { acceptLoss, departureId, heldBy, isAccepted } from './accepted-loss.ts';
 import type { DataInputs } from './data-policy.ts';
 import { arrivalsOn, evacuationDeadline, evacuationDueAt } from './evacuations.ts';
 import type { Target } from '../state/target.ts';
@@ -34,7 +36,7 @@ export function evacuationState(target: Target, wait: Refusal | undefined, conte
   const message = wait?.message ?? describeMoves(target, context);
   if (context.now.monotonic < evacuationDueAt(target, context.memory)) return refuse('Waiting', 'DataAtRisk', message);
   const stuck = `No ${nounOf(context)} has moved for ${evacuationDeadline / 60_000} minutes.`;
-  return refuse('Blocked', 'DataAtRisk', `${message} ${stuck}`);
+  return refuse('Blocked', 'DataAtRisk', text`${message} ${stuck}`);
 }
 
 function describeMoves(target: Target, context: Context): string {
@@ -71,7 +73,7 @@ export function replicasFirst(target: Target, context: Context, pace: () => Refu
   const obstacle =
     isLossAccepted || noRoom?.verdict === 'Blocked' ? noRoom : firstFailure(evacuationChecks, target, context);
   const keep = `To keep the ${nounOf(context)}s, ${bringBack(target, context)}`;
-  const blocked = (cause: string) => refuse('Blocked', 'DataAtRisk', fitted([risk, cause, keep, acceptance]));
+  const blocked = (cause: Explanation) => refuse('Blocked', 'DataAtRisk', heldBy(risk, cause, keep, acceptance));
   if (obstacle?.verdict === 'Blocked') return blocked(obstacle.message);
   if (!context.settings.automatic) {
     const observing =
@@ -85,7 +87,7 @@ export function replicasFirst(target: Target, context: Context, pace: () => Refu
   return refuse(
     'Waiting',
     'DataAtRisk',
-    fitted([risk, message, `If this does not complete, ${bringBack(target, context)}`]),
+    heldBy(risk, message, `If this does not complete, ${bringBack(target, context)}`),
   );
 }
 

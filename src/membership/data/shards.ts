@@ -9,7 +9,7 @@ import type { SetFacts } from '../model/observation.ts';
 import type { Target } from '../state/target.ts';
 import { isScalingDown, mayMemberLeave } from '../state/planned-removal.ts';
 import { sizeToKeep } from '../views/size.ts';
-import { acceptLoss, departureId, fitted, isAccepted } from './accepted-loss.ts';
+import { acceptLoss, departureId, heldBy, isAccepted } from './accepted-loss.ts';
 import type { DataInputs, DataPolicy, SafeSize } from './data-policy.ts';
 import { logOnlyPolicy } from './log-only.ts';
 
@@ -38,7 +38,7 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
       if (risk === undefined) return undefined;
       const departure = departureId(target, context);
       if (isAccepted(departure, context)) return undefined;
-      return refuse('Blocked', 'DataAtRisk', fitted([risk, keepData(target, context), acceptLoss(departure, context)]));
+      return refuse('Blocked', 'DataAtRisk', heldBy(risk, keepData(target, context), acceptLoss(departure, context)));
     },
     departureId,
     lowestSafeSize: (set, inputs) => (isChecked(set, inputs) ? lastShardHolder(set, inputs) : undefined),

@@ -1,5 +1,7 @@
+import { dataAdvice } from './advice/data.ts';
+import { scalingAdvice } from './advice/scaling.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
-import { fromParts, partsOf } from '../../api/advice/text.ts';
+import { text } from '../../api/advice/text.ts';
 import type { Text } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Symptom, SymptomPart } from '../model/explanation.ts';
@@ -10,23 +12,22 @@ import type { AdviceTable } from './advice/table.ts';
 /** A message that may still have symptoms in it. */
 export type Draft = Text<SymptomPart | MessagePart>;
 
-const advice: AdviceTable<Symptom> = { ...memberSymptomAdvice, ...guardAdvice };
+const advice: AdviceTable<Symptom> = { ...memberSymptomAdvice, ...guardAdvice, ...scalingAdvice, ...dataAdvice };
 
 /** Puts the advice for each symptom in its place. */
 export function explain(draft: Draft, cluster: ClusterAssessment): Message {
   if (typeof draft === 'string') return draft;
-  return fromParts(
-    draft.parts.flatMap((part) => {
-      if (typeof part === 'string' || part.part !== 'symptom') return part;
-      return partsOf<MessagePart>(adviceOn(part.symptom.kind, part.symptom, cluster));
-    }),
-  );
+  return draft.parts.reduceRight<Message>((rest, part) => {
+    if (typeof part === 'string' || part.part !== 'symptom') return text`${part}${rest}`;
+    return text`${adviceOn(part.symptom.kind, part.symptom, cluster, rest)}${rest}`;
+  }, '');
 }
 
 function adviceOn<Kind extends Symptom['kind']>(
   kind: Kind,
   found: Extract<Symptom, { readonly kind: Kind }>,
   cluster: ClusterAssessment,
+  rest: Message,
 ): Message {
-  return advice[kind](found, cluster);
+  return advice[kind](found, cluster, rest);
 }

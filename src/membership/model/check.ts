@@ -1,3 +1,4 @@
+import type { Explanation } from './explanation.ts';
 import type { verdicts } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
 
@@ -30,10 +31,10 @@ export type Verdict = (typeof verdicts)[number];
 export interface Refusal {
   readonly verdict: Verdict;
   readonly reason: Reason;
-  readonly message: string;
+  readonly message: Explanation;
   readonly until?: number | undefined;
 }
 
-export function refuse(verdict: Verdict, reason: Reason, message: string, until?: number): Refusal {
+export function refuse(verdict: Verdict, reason: Reason, message: Explanation, until?: number): Refusal {
   return { verdict, reason, message, until };
 }

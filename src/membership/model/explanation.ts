@@ -1,3 +1,5 @@
+import type { DataSymptom } from './symptoms/data.ts';
+import type { ScalingSymptom } from './symptoms/scaling.ts';
 import type { Detail, Evidence, Text } from '../../api/advice/text.ts';
 import type { GuardSymptom } from './symptoms/guard.ts';
 import type { MemberSymptom } from './symptoms/members.ts';
@@ -5,7 +7,7 @@ import type { MemberSymptom } from './symptoms/members.ts';
 /** Why a check failed or a plan waits. It has no command: `diagnose` puts the advice for each symptom in its place. */
 export type Explanation = Text<SymptomPart | Evidence | Detail>;
 
-export type Symptom = MemberSymptom | GuardSymptom;
+export type Symptom = MemberSymptom | GuardSymptom | ScalingSymptom | DataSymptom;
 
 export interface SymptomPart {
   readonly part: 'symptom';

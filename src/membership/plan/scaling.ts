@@ -1,3 +1,5 @@
+import type { Explanation } from '../model/explanation.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { patchCommand } from '../../api/manual-change.ts';
 import { sh } from '../../api/shell.ts';
 import { counted } from '../../api/text.ts';
@@ -83,7 +85,7 @@ function progressOf(scaling: ScalingContext, limit: Limit | undefined): Progress
   if (learner) return reported(learner, 'ScalingUp', scaling);
   if (desired > set.replicas) return reported(planScaleUp(scaling), 'ScalingUp', scaling);
   if (desired === set.replicas) return { finding: atDesiredSize(scaling) };
-  const note = limit && `Scaling will stop at ${counted(limit.replicas, 'replica')}. ${limit.cause}`;
+  const note = limit && text`Scaling will stop at ${counted(limit.replicas, 'replica')}. ${limit.cause}`;
   return reported(planStepDown(scaling), 'ScalingDown', scaling, note);
 }
 
@@ -91,17 +93,17 @@ function reported(
   outcome: Outcome,
   reason: 'ScalingUp' | 'ScalingDown',
   { set, desired }: ScalingContext,
-  note?: string,
+  note?: Explanation,
 ): Progress {
   const from = set.replicas === desired ? '' : ` from ${set.replicas}`;
   const goal = `StatefulSet ${set.name}${from} to ${counted(desired, 'replica')}.`;
-  const details = [goal, note, outcome.message].filter(Boolean).join(' ');
+  const details = sentences(goal, note, outcome.message);
   if ('action' in outcome) {
     const { action, isOverdue = false } = outcome;
-    if (!isOverdue) return { action, finding: { status: 'False', reason, message: `Scaling ${details}` } };
-    return { action, finding: { status: 'False', reason: 'ScalingBlocked', message: `Cannot scale ${details}` } };
+    if (!isOverdue) return { action, finding: { status: 'False', reason, message: text`Scaling ${details}` } };
+    return { action, finding: { status: 'False', reason: 'ScalingBlocked', message: text`Cannot scale ${details}` } };
   }
-  const message = `${outcome.verdict === 'Blocked' ? 'Cannot scale' : 'Waiting to scale'} ${details}`;
+  const message = text`${outcome.verdict === 'Blocked' ? 'Cannot scale' : 'Waiting to scale'} ${details}`;
   return { finding: { status: 'False', reason: outcome.reason, message }, until: outcome.until };
 }
 
@@ -124,7 +126,7 @@ function atDesiredSize(scaling: ScalingContext): ConditionReport {
   return {
     status: 'False',
     reason: refusal.reason,
-    message: `StatefulSet ${name} is scaled to ${pods}, but scaling is not complete. ${refusal.message}`,
+    message: text`StatefulSet ${name} is scaled to ${pods}, but scaling is not complete. ${refusal.message}`,
   };
 }
 
@@ -160,7 +162,7 @@ function withDeadline(progress: Progress, scaling: ScalingContext): Progress {
   const scalingWait = before?.desired === desired ? before : { desired, since: context.now.monotonic };
   const due = scalingWait.since + deadline;
   if (context.now.monotonic < due) return { ...progress, scalingWait, until: due };
-  const message = `${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${whatToInspect(scaling)}`;
+  const message = text`${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${whatToInspect(scaling)}`;
   return { finding: { ...finding, reason: 'ScalingBlocked', message }, scalingWait, isStalled: true };
 }
 
@@ -192,15 +194,17 @@ function hibernating({ set, desired, assessments, context: { settings } }: Scali
 /** Another client has scaled the StatefulSet. The operator does not fight it. */
 function overruled(scaling: ScalingContext): ConditionReport {
   const { set, desired } = scaling;
-  const message =
-    `Another client scaled StatefulSet ${set.name} to ${set.replicas} replicas, but spec.replicas is ${desired}. ` +
-    `The operator does not revert this. ${remedyFor(scaling)}`;
+  const message = sentences(
+    `Another client scaled StatefulSet ${set.name} to ${set.replicas} replicas, but spec.replicas is ${desired}.`,
+    'The operator does not revert this.',
+    remedyFor(scaling),
+  );
   return { status: 'False', reason: 'ScalingOverruled', message };
 }
 
-function remedyFor({ set, context: { facts, settings, state, raft } }: ScalingContext): string {
+function remedyFor({ set, context: { facts, settings, state, raft } }: ScalingContext): Explanation {
   if (state.problem?.reason === 'QuorumLost')
-    return `${state.problem.message} ${quorumLostAdvice({ facts, settings, raft, state })}`;
+    return text`${state.problem.message} ${quorumLostAdvice({ facts, settings, raft, state })}`;
   // spec.replicas cannot be 0.
   const keep =
     set.replicas === 0

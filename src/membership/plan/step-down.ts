@@ -1,3 +1,4 @@
+import type { Explanation } from '../model/explanation.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import { firstFailure } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
@@ -92,7 +93,7 @@ function notRejectedTwice({ member }: MemberStep, { context: { facts, now } }: S
 /** Where a scale-down will stop short of `spec.replicas`. */
 export interface Limit {
   readonly replicas: number;
-  readonly cause: string;
+  readonly cause: Explanation;
 }
 
 /** Looks past the next step, so that the user learns of a limit before the first pod is deleted. */

@@ -6,5 +6,7 @@ export type AdviceTable<Symptoms extends { readonly kind: string }> = {
   readonly [Kind in Symptoms['kind']]: (
     symptom: Extract<Symptoms, { readonly kind: Kind }>,
     cluster: ClusterAssessment,
+    /** What follows in the same message. */
+    rest: Message,
   ) => Message;
 };

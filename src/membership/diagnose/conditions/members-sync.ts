@@ -1,3 +1,5 @@
+import type { Draft } from '../explain.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import { labelOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
@@ -28,7 +30,11 @@ export function membershipFault({ context, assessments, absentees }: Results): R
   const dead = assessments.filter((assessment) => assessment.isDead || removing.includes(assessment));
   if (dead.length > 0) {
     const reason = removing.length > 0 ? 'RemovingVoter' : 'DeadVoterPending';
-    return { status: 'False', reason, message: `Dead members not yet removed: ${namesOf(dead)}. ${nextStep(dead)}` };
+    return {
+      status: 'False',
+      reason,
+      message: text`Dead members not yet removed: ${namesOf(dead)}. ${nextStep(dead)}`,
+    };
   }
   const strays = absentees.filter(({ isMissing }) => isMissing);
   const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
@@ -58,7 +64,7 @@ function departing({ context, assessments }: Results): readonly Assessment[] {
 function describeDepartures(members: readonly Assessment[]): Reported | undefined {
   const [first] = members.toSorted(byProgress);
   if (!first) return undefined;
-  const message = `Members not yet removed: ${namesOf(members)}. ${nextStep(members)}`;
+  const message = text`Members not yet removed: ${namesOf(members)}. ${nextStep(members)}`;
   return { status: 'False', reason: first.refusal.reason, message };
 }
 
@@ -67,11 +73,13 @@ function namesOf(members: readonly Assessment[]): string {
 }
 
 /** The next step for the member whose removal is most advanced. */
-function nextStep(members: readonly Assessment[]): string {
+function nextStep(members: readonly Assessment[]): Draft {
   const steps = members
     .toSorted(byProgress)
-    .map((each) => (members.length > 1 ? `${labelOf(each.target)}: ${describeVerdict(each)}` : describeVerdict(each)));
-  return steps.slice(0, 1).join('');
+    .map((each) =>
+      members.length > 1 ? text`${labelOf(each.target)}: ${describeVerdict(each)}` : describeVerdict(each),
+    );
+  return sentences(...steps.slice(0, 1));
 }
 
 /** Verdicts, from least to most advanced. */

@@ -1,3 +1,5 @@
+import type { Draft } from '../explain.ts';
+import { text } from '../../../api/advice/text.ts';
 import { describePending, harmfulRequest } from '../../assess/late-removal.ts';
 import { lockoutAdvice } from '../../assess/quorum-advice.ts';
 import { conflictIn, describeMisnamed } from '../../checks/identity-checks.ts';
@@ -30,7 +32,7 @@ export function removalBlocked({ context, assessments }: Results): Reported {
   if (!first) return { status: 'False', reason: 'NotBlocked', message: 'No removal is blocked by a safety check.' };
   const more = others.length > 0 ? ` Also blocked: ${idsOf(others)}.` : '';
   const { reason, message } = first.refusal;
-  return { status: 'True', reason, message: `${labelOf(first.target)}: ${message}${more}` };
+  return { status: 'True', reason, message: text`${labelOf(first.target)}: ${message}${more}` };
 }
 
 /** How long removals may keep failing before the operator reports `Stalled`. Milliseconds. */
@@ -103,7 +105,7 @@ export function memberStuck({ assessments }: Results): Reported | undefined {
   return undefined;
 }
 
-function stalled(reason: StalledReason, message: string): Reported {
+function stalled(reason: StalledReason, message: Draft): Reported {
   return { status: 'True', reason, message };
 }
 
@@ -114,7 +116,7 @@ export function reconciliation({ context, assessments, absentees }: Results): Re
   const [first, ...others] = [...having('Removing'), ...having('Waiting')];
   if (first) {
     const more = others.length > 0 ? ` Also waiting: ${idsOf(others)}.` : '';
-    const message = `${labelOf(first.target)}: ${describeVerdict(first)}${more}`;
+    const message = text`${labelOf(first.target)}: ${describeVerdict(first)}${more}`;
     return { status: 'True', reason: first.refusal.reason, message };
   }
   if (removalProgress.kind !== 'inFlight') return lateRemoval(context) ?? rejoining(absentees);
@@ -131,7 +133,7 @@ function lateRemoval(context: Context): Reported | undefined {
 /** A pod that only waits until the store accepts its removed member again. */
 export function rejoining(absentees: Results['absentees']): Reported | undefined {
   const waiting = absentees.find(({ why }) => why === 'RejoinDelay');
-  return waiting && { status: 'True', reason: 'Settling', message: `${waiting.pod}: ${waiting.message}` };
+  return waiting && { status: 'True', reason: 'Settling', message: text`${waiting.pod}: ${waiting.message}` };
 }
 
 function describeInFlight(removalProgress: InFlight, member: string): string {

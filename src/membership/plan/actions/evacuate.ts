@@ -1,8 +1,9 @@
+import { sentences } from '../../../api/advice/text.ts';
 import { labelOf } from '../../../api/text.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { CheckTable } from '../../model/check.ts';
 import { dataSafe } from '../../checks/data-checks.ts';
-import { fitted } from '../../data/accepted-loss.ts';
+import { heldBy } from '../../data/accepted-loss.ts';
 import { evacuationChecks, groupsToMove } from '../../data/evacuation-checks.ts';
 import { removalChecks } from '../../checks/removal-checks.ts';
 import { evacuationState } from '../../data/replica-risk.ts';
@@ -38,9 +39,9 @@ export function planStepEvacuation(
 ): Outcome {
   const { context, set } = scaling;
   const obstacle = firstFailure(evacuationChecks, target, context);
-  if (obstacle?.verdict === 'Blocked') return blocked(fitted([risk, obstacle.message]));
+  if (obstacle?.verdict === 'Blocked') return blocked(heldBy(risk, obstacle.message));
   const state = evacuationState(target, obstacle, context);
-  const message = `${risk} ${state.message}`;
+  const message = sentences(risk, state.message);
   const isDue = !obstacle && groupsToMove(target, context).length > 0;
   const action = isDue && evacuationOf(target, { pod: undefined, preflight: { set: set.name, to } }, context);
   const isOverdue = state.verdict === 'Blocked';

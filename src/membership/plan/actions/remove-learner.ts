@@ -1,3 +1,4 @@
+import { sentences } from '../../../api/advice/text.ts';
 import { sh } from '../../../api/shell.ts';
 import { firstFailure } from '../../model/check.ts';
 import { hourlyLimit } from '../../checks/pace-checks.ts';
@@ -46,5 +47,5 @@ function startOverdue(step: MemberStep, { context }: ScalingContext): Refusal | 
   const earlier = facts.cluster.status.removals?.findLast((removal) => removal.pod === pod);
   if (!earlier?.planned || earlier.suffrage !== 'Nonvoter') return refusal;
   const remedy = `Its pod already failed to start once. Find out why: ${sh`kubectl describe pod ${String(pod)} -n ${settings.namespace}`}`;
-  return blocked(`${refusal.message} ${remedy}`, until);
+  return blocked(sentences(refusal.message, remedy), until);
 }

@@ -1,3 +1,5 @@
+import type { Explanation } from '../../model/explanation.ts';
+import { sentences } from '../../../api/advice/text.ts';
 import { sh } from '../../../api/shell.ts';
 import { labelOf } from '../../../api/text.ts';
 import { minSafeReplicas as limitByMargin, safeMargin } from '../../assess/min-safe-replicas.ts';
@@ -14,7 +16,7 @@ import { planStepEvacuation } from './evacuate.ts';
 
 export interface PodStep extends Step {
   /** Why the pod's member, if it has one, cannot be removed first. */
-  readonly whyPodFirst?: string | undefined;
+  readonly whyPodFirst?: Explanation | undefined;
 }
 
 export const scaleDownChecks = [
@@ -80,7 +82,9 @@ function tooFewLive(set: ScalingContext['set']): Refusal {
 function notOneOfTwo(step: PodStep, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   if (member?.suffrage !== 'Voter' || scaling.context.raft.voters.length !== 2) return undefined;
-  return allLive(step, scaling) ?? blocked(`${labelOf(member.target)} is one of two voters. ${step.whyPodFirst}`);
+  return (
+    allLive(step, scaling) ?? blocked(sentences(`${labelOf(member.target)} is one of two voters.`, step.whyPodFirst))
+  );
 }
 
 /** A pod without a member may add itself at any moment, even while it terminates. Only the user can rule that out. */

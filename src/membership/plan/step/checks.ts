@@ -1,3 +1,4 @@
+import { sentences, text } from '../../../api/advice/text.ts';
 import { sh } from '../../../api/shell.ts';
 import { overrideFor } from '../../assess/deletion-guard.ts';
 import { labelOf } from '../../../api/text.ts';
@@ -83,7 +84,7 @@ export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal
       !isExpectedBack(target, { facts, settings }) &&
       !isComing(target),
   );
-  return leaving && waiting(`${labelOf(leaving.target)} is still a member. ${describeVerdict(leaving)}`);
+  return leaving && waiting(text`${labelOf(leaving.target)} is still a member. ${describeVerdict(leaving)}`);
 }
 
 /** With `addMembers` a pod cannot become a member by itself, and the operator adds none to a recreated StatefulSet. */
@@ -148,7 +149,7 @@ export function allLive(_: Step, scaling: ScalingContext): Refusal | undefined {
   const [pod] = podsNotLive(scaling);
   if (pod === undefined) return undefined;
   const why = scaling.absentees.find((absentee) => absentee.pod === pod)?.message;
-  return waiting(`Pod ${pod} is not a live member yet.${why === undefined ? '' : ` ${why}`}`);
+  return waiting(sentences(`Pod ${pod} is not a live member yet.`, why));
 }
 
 /** Quorum holds even if the new voter never starts. A single voter cannot meet that, so it is exempt. */

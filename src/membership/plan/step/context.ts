@@ -1,3 +1,4 @@
+import type { Explanation } from '../../model/explanation.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { knownSet } from '../../assess/min-safe-replicas.ts';
@@ -65,7 +66,7 @@ export type StepChecks<S extends Step = Step> = CheckTable<S, ScalingContext>;
 interface Approved {
   readonly action: Action | undefined;
   /** What is being done, for the `Scaled` condition. */
-  readonly message: string;
+  readonly message: Explanation;
   /** The action has been repeated past its deadline. */
   readonly isOverdue?: boolean;
 }
@@ -73,12 +74,12 @@ interface Approved {
 export type Outcome = Approved | Refusal;
 
 /** A refusal that ends without the user. `until` is when time alone may end it, in monotonic milliseconds. */
-export function waiting(message: string, until?: number): Refusal {
+export function waiting(message: Explanation, until?: number): Refusal {
   return refuse('Waiting', 'ScalingWaits', message, until);
 }
 
 /** A refusal that lasts until the user changes something. */
-export function blocked(message: string, until?: number): Refusal {
+export function blocked(message: Explanation, until?: number): Refusal {
   return refuse('Blocked', 'ScalingBlocked', message, until);
 }
 
