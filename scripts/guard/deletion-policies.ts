@@ -1,14 +1,13 @@
 import { allowDeletionKey, deletionPolicyNames } from '../../src/api/deletion-guard.ts';
 import { disruptionGuardKey, liftedValue } from '../../src/api/disruption-guard.ts';
-import { manualManager } from '../../src/api/manual-change.ts';
 import { group, kind, plural, version } from '../../src/api/raftcluster.ts';
 import { interpolated, listOf } from './cel.ts';
 import type { Variable } from './cel.ts';
 import { shrinkage } from './creation.ts';
 import { resizing } from './facts.ts';
-import { patchCommand } from './messages.ts';
 import { policyWithBinding } from './policy.ts';
 import { deletesPvcs, retentionAdvice } from './retention.ts';
+import { suggestion } from './suggestion.ts';
 
 interface DeletionPolicy {
   readonly name: string;
@@ -44,7 +43,7 @@ const guardsVolumes = 'params.spec.?deletionGuard.?volumes.orValue(false)';
 const listedPvcs = 'params.?status.?deletionGuard.?persistentVolumeClaims.orValue([])';
 const isAnnotated = `oldObject.metadata.?annotations[?'${allowDeletionKey}'].orValue('') == 'true'`;
 const annotateIt = `To allow the deletion, annotate it with ${allowDeletionKey}=true.`;
-const teardown = `' If you no longer need the data, first run ' + ${patchCommand({ spec: { deletionGuard: null } })} + '.'`;
+const teardown = `' If you no longer need the data, first run ${suggestion('DisableDeletionGuard', {})}.'`;
 
 const pvcs: DeletionPolicy = {
   name: deletionPolicyNames.volumes[0],
@@ -77,8 +76,8 @@ const pvcs: DeletionPolicy = {
   message: `This PVC holds the data of a member of a RaftCluster. ${annotateIt}`,
   refusal: interpolated(
     `PVC {${name}} holds the data of a member of RaftCluster ${raftCluster}, and its deletion cannot be undone. ` +
-      `To replace the volume, run \`kubectl raft status ${raftCluster} -n ${namespace} --replace {variables.pod}\` for the steps. ` +
-      `After a scale-down, wait until the member is removed. ${override(`pvc {${name}} -n ${namespace}`)}`,
+      `To replace the volume, run ${suggestion('PreviewReplacement', { pods: ['variables.pod'] })} for the steps. ` +
+      `After a scale-down, wait until the member is removed. ${override(suggestion('AllowPvcDeletion', { pvc: name }))}`,
   ),
 };
 
@@ -94,7 +93,7 @@ const namespaces: DeletionPolicy = {
       `Namespace ${namespace} holds the data of RaftCluster ${raftCluster}, and its deletion cannot be undone.`,
     ),
     teardown,
-    interpolated(` ${override(`namespace ${namespace}`)}`),
+    interpolated(` ${override(suggestion('AllowNamespaceDeletion', {}))}`),
   ].join(' +\n'),
 };
 
@@ -124,8 +123,10 @@ const statefulSets: DeletionPolicy = {
   refusal: interpolated(
     `Deleting StatefulSet {${name}} deletes the data of RaftCluster ${raftCluster}, because it has ` +
       'persistentVolumeClaimRetentionPolicy.whenDeleted: Delete. To keep its pods and PVCs, run ' +
-      `\`kubectl delete statefulset {${name}} -n ${namespace} --cascade=orphan\`. ` +
-      override(`statefulset/{${name}} {variables.pvcs.join(' ')} -n ${namespace}`),
+      `${suggestion('OrphanPods', { statefulSet: name })}. ` +
+      override(
+        suggestion('AllowStatefulSetDeletion', { statefulSet: name, pvcReferences: ["variables.pvcs.join(' ')"] }),
+      ),
   ),
 };
 
@@ -179,6 +180,8 @@ const recreation: DeletionPolicy = {
   refusal: `variables.message +\n${teardown}`,
 };
 
+const setOfPod = `${name}.substring(0, ${name}.lastIndexOf('-'))`;
+
 const pods: DeletionPolicy = {
   name: deletionPolicyNames.pods[0],
   apiGroup: '',
@@ -198,8 +201,8 @@ const pods: DeletionPolicy = {
   message: `This pod is a voter of a RaftCluster, and a deletion ignores disruption budgets. ${annotateIt}`,
   refusal: interpolated(
     `Pod {${name}} is a voter of RaftCluster ${raftCluster}, and a deletion ignores disruption budgets. To restart it ` +
-      `safely, run \`kubectl raft restart sts/{${name}.substring(0, ${name}.lastIndexOf('-'))} --pod={${name}} -n ${namespace}\`. ` +
-      override(`pod {${name}} -n ${namespace}`),
+      `safely, run ${suggestion('RestartProtectedPod', { statefulSet: setOfPod, pod: name })}. ` +
+      override(suggestion('AllowPodDeletion', { pod: name })),
   ),
 };
 
@@ -215,7 +218,7 @@ const raftClusters: DeletionPolicy = {
       `RaftCluster {${name}} is protected (spec.deletionGuard.raftCluster). Deleting it disables every guard, so a ` +
         'tool that is deleting the store would then delete its data. To allow the deletion anyway, run ',
     ),
-    `${patchCommand({ spec: { deletionGuard: { raftCluster: false } } }, 'oldObject')} + '.'`,
+    `'${suggestion('AllowRaftClusterDeletion', { raftCluster: name })}.'`,
   ].join(' +\n'),
 };
 
@@ -252,8 +255,6 @@ function notBy(...users: readonly string[]): string {
   return `!(request.userInfo.username in ${listOf(users)})`;
 }
 
-/** `objects` are as `kubectl annotate` takes them. */
-function override(objects: string): string {
-  const command = `kubectl annotate ${objects} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
-  return `To allow the deletion anyway, run \`${command}\`.`;
+function override(command: string): string {
+  return `To allow the deletion anyway, run ${command}.`;
 }

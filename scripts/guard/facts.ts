@@ -1,13 +1,10 @@
-import { group } from '../../src/api/raftcluster.ts';
+import { hibernationAnnotation } from '../../src/api/annotations.ts';
 import { storesWith } from '../../src/api/stores.ts';
 import type { Store } from '../../src/api/stores.ts';
 import { deletesPvcs } from './retention.ts';
 import { rollout } from './rollout.ts';
 import { listOf } from './cel.ts';
 import type { Variable } from './cel.ts';
-
-/** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
-export const hibernationAnnotation = `${group}/allow-hibernation`;
 
 /** CEL: whether the pods hold data that a quorum does not have. */
 export const hasReplicas = isStoreWith('replicas', 'shards');

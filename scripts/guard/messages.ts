@@ -1,15 +1,11 @@
-import { manualManager } from '../../src/api/manual-change.ts';
-import { hibernationAnnotation, isStoreWith } from './facts.ts';
+import { isStoreWith } from './facts.ts';
 import { deletesPvcs, retentionAdvice } from './retention.ts';
+import { suggestion } from './suggestion.ts';
 import type { Variable } from './cel.ts';
 
-/** CEL: a `kubectl patch` of the RaftCluster in `raftCluster`, in backticks. */
-export function patchCommand(patch: object, raftCluster = 'params'): string {
-  const quoted = `\\'${JSON.stringify(patch)}\\'`;
-  return `'\`kubectl patch raft ' + ${raftCluster}.metadata.name + ' -n ' + request.namespace + ' --field-manager=${manualManager} --type=merge -p ${quoted}\`'`;
-}
-
-const hibernate = { metadata: { annotations: { [hibernationAnnotation]: 'true' } }, spec: { suspend: true } };
+const replicas = 'string(variables.after)';
+const scalePlanned = suggestion('ScaleRaftCluster', { replicas });
+const scaleDirectly = suggestion('ScaleStatefulSet', { statefulSet: 'oldObject.metadata.name', replicas });
 
 /** What was requested, and why it is a risk. */
 const request: readonly Variable[] = [
@@ -95,21 +91,19 @@ export const scalingMessage: readonly Variable[] = [
     expression: [
       'variables.steps.size() < 3 ?',
       "  (variables.floor < variables.before ? '' :",
-      "   ' For details, run `kubectl describe raft ' + params.metadata.name + ' -n ' + request.namespace + '`.') :",
+      `   ' For details, run ${suggestion('DescribeRaftCluster', {})}.') :`,
       "  ' Scale in steps (' + variables.steps.map(r, string(r)).join(', ') +",
       "  (variables.lowest > variables.after ? ' and no lower' : '') +",
       "  '), and wait after each until the dead voters are removed.' +",
       '  (variables.isPlannable && variables.after > 0 ?',
-      "   ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +",
-      "   ' --replicas=' + string(variables.after) + '` does this for you.' : '')",
+      `   ' With planned scaling enabled, ${scalePlanned} does this for you.' : '')`,
     ].join('\n'),
   },
   {
     name: 'splitAdvice',
     expression: [
       "variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :",
-      "  'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +",
-      "  request.namespace + ' --replicas=' + string(variables.after) + '`.'",
+      `  'Change only the replicas first, with ${scaleDirectly}.'`,
     ].join('\n'),
   },
   {
@@ -117,7 +111,7 @@ export const scalingMessage: readonly Variable[] = [
     expression: [
       `variables.deletesPvcs ? ${retentionAdvice} :`,
       "variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +",
-      `  ${patchCommand(hibernate)} +`,
+      `  '${suggestion('Hibernate', {})}' +`,
       "  ', which stops removals and allows 0 replicas. Data that is not on a PVC is lost.' +",
       "   (params.spec.members.size() == 1 ? '' :",
       "  ' If another of its StatefulSets is at 0 already, do so before spec.removal.delay expires.')",
@@ -128,8 +122,7 @@ export const scalingMessage: readonly Variable[] = [
     expression: [
       `!(${isStoreWith('replicas')}) ||`,
       "!variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :",
-      "  ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +",
-      "  ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'",
+      `  ' With planned scaling enabled, ${scalePlanned} moves the data before each pod stops.'`,
     ].join('\n'),
   },
   {

@@ -1,7 +1,8 @@
 import { group, kind, version } from '../../src/api/raftcluster.ts';
 import { creation, smallerRecreation } from './creation.ts';
 import { facts, factsOfDeletion } from './facts.ts';
-import { deletionMessage, patchCommand, scalingMessage } from './messages.ts';
+import { deletionMessage, scalingMessage } from './messages.ts';
+import { suggestion } from './suggestion.ts';
 import type { Variable } from './cel.ts';
 
 /** Enables the guard in a namespace. */
@@ -54,7 +55,7 @@ const recreation: Request = {
   message: 'This StatefulSet leaves out voters of a RaftCluster, which risks its quorum.',
 };
 
-const override = `' To override the guard, run ' + ${patchCommand({ spec: { scaleDownGuard: 'Off' } })} + '.'`;
+const override = `' To override the guard, run ${suggestion('DisableScaleDownGuard', {})}.'`;
 
 /**
  * Each mode has its own policy, because the binding fixes the action on failure and cannot read `spec.scaleDownGuard`.

@@ -1,6 +1,7 @@
 import { disruptionGuardKey, liftedValue, rolloutPolicyName } from '../../src/api/disruption-guard.ts';
 import { group, kind, version } from '../../src/api/raftcluster.ts';
 import { policyWithBinding } from './policy.ts';
+import { suggestion } from './suggestion.ts';
 
 /** The identity that kube-controller-manager uses with `--use-service-account-credentials`. */
 export const statefulSetController = 'system:serviceaccount:kube-system:statefulset-controller';
@@ -55,8 +56,7 @@ export function rolloutPolicyObjects(): readonly object[] {
         messageExpression: [
           "'This is expected: the disruption guard of RaftCluster ' + params.metadata.name + ' holds pod ' +",
           "oldObject.metadata.name + ', a voter. The operator replaces it when the quorum can spare it. ' +",
-          "'If it waits too long, see the DisruptionGuarded condition in `kubectl describe raft ' +",
-          "params.metadata.name + ' -n ' + request.namespace + '`.'",
+          `'If it waits too long, see the DisruptionGuarded condition in ${suggestion('DescribeRaftCluster', {})}.'`,
         ].join('\n'),
         reason: 'Forbidden',
       },

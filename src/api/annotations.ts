@@ -4,6 +4,9 @@ import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
 import { manualManager } from './manual-change.ts';
 import { sh } from './shell.ts';
 
+/** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
+export const hibernationAnnotation = 'raftcluster.dev/allow-hibernation';
+
 /** Changing this annotation requests an immediate reconcile. The value itself has no meaning. */
 export const requestAnnotation = 'raftcluster.dev/requestedAt';
 /** The equivalent annotation of Flux. */

@@ -46,12 +46,7 @@ spec:
       messageExpression: |-
         'PVC ' +
         oldObject.metadata.name + ' holds the data of a member of RaftCluster ' +
-        params.metadata.name + ', and its deletion cannot be undone. To replace the volume, run `kubectl raft status ' +
-        params.metadata.name + ' -n ' +
-        request.namespace + ' --replace ' +
-        variables.pod + '` for the steps. After a scale-down, wait until the member is removed. To allow the deletion anyway, run `kubectl annotate pvc ' +
-        oldObject.metadata.name + ' -n ' +
-        request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
+        params.metadata.name + ', and its deletion cannot be undone. To replace the volume, run `kubectl raft status ' + params.metadata.name + ' -n ' + request.namespace + ' --replace ' + variables.pod + '` for the steps. After a scale-down, wait until the member is removed. To allow the deletion anyway, run `kubectl annotate pvc ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -103,9 +98,8 @@ spec:
         'Namespace ' +
         request.namespace + ' holds the data of RaftCluster ' +
         params.metadata.name + ', and its deletion cannot be undone.' +
-        ' If you no longer need the data, first run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`' + '.' +
-        ' To allow the deletion anyway, run `kubectl annotate namespace ' +
-        request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
+        ' If you no longer need the data, first run `kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`.' +
+        ' To allow the deletion anyway, run `kubectl annotate namespace ' + request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -166,12 +160,7 @@ spec:
       messageExpression: |-
         'Deleting StatefulSet ' +
         oldObject.metadata.name + ' deletes the data of RaftCluster ' +
-        params.metadata.name + ', because it has persistentVolumeClaimRetentionPolicy.whenDeleted: Delete. To keep its pods and PVCs, run `kubectl delete statefulset ' +
-        oldObject.metadata.name + ' -n ' +
-        request.namespace + ' --cascade=orphan`. To allow the deletion anyway, run `kubectl annotate statefulset/' +
-        oldObject.metadata.name + ' ' +
-        variables.pvcs.join(' ') + ' -n ' +
-        request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
+        params.metadata.name + ', because it has persistentVolumeClaimRetentionPolicy.whenDeleted: Delete. To keep its pods and PVCs, run `kubectl delete statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --cascade=orphan`. To allow the deletion anyway, run `kubectl annotate statefulset/' + oldObject.metadata.name + ' ' + variables.pvcs.join(' ') + ' -n ' + request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -314,7 +303,7 @@ spec:
         ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
         'To keep them, first run ' +
         '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' +
-        ' If you no longer need the data, first run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`' + '.'
+        ' If you no longer need the data, first run `kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -388,7 +377,7 @@ spec:
       message: 'This StatefulSet leaves out members of a RaftCluster, and deletes their PVCs (whenScaled: Delete).'
       messageExpression: |-
         variables.message +
-        ' If you no longer need the data, first run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`' + '.'
+        ' If you no longer need the data, first run `kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -448,12 +437,7 @@ spec:
       messageExpression: |-
         'Pod ' +
         oldObject.metadata.name + ' is a voter of RaftCluster ' +
-        params.metadata.name + ', and a deletion ignores disruption budgets. To restart it safely, run `kubectl raft restart sts/' +
-        oldObject.metadata.name.substring(0, oldObject.metadata.name.lastIndexOf('-')) + ' --pod=' +
-        oldObject.metadata.name + ' -n ' +
-        request.namespace + '`. To allow the deletion anyway, run `kubectl annotate pod ' +
-        oldObject.metadata.name + ' -n ' +
-        request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
+        params.metadata.name + ', and a deletion ignores disruption budgets. To restart it safely, run `kubectl raft restart sts/' + oldObject.metadata.name.substring(0, oldObject.metadata.name.lastIndexOf('-')) + ' --pod=' + oldObject.metadata.name + ' -n ' + request.namespace + '`. To allow the deletion anyway, run `kubectl annotate pod ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -500,7 +484,7 @@ spec:
       messageExpression: |-
         'RaftCluster ' +
         oldObject.metadata.name + ' is protected (spec.deletionGuard.raftCluster). Deleting it disables every guard, so a tool that is deleting the store would then delete its data. To allow the deletion anyway, run ' +
-        '`kubectl patch raft ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":{"raftCluster":false}}}\'`' + '.'
+        '`kubectl patch raft ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":{"raftCluster":false}}}\'`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

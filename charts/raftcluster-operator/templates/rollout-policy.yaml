@@ -52,8 +52,7 @@ spec:
       messageExpression: |-
         'This is expected: the disruption guard of RaftCluster ' + params.metadata.name + ' holds pod ' +
         oldObject.metadata.name + ', a voter. The operator replaces it when the quorum can spare it. ' +
-        'If it waits too long, see the DisruptionGuarded condition in `kubectl describe raft ' +
-        params.metadata.name + ' -n ' + request.namespace + '`.'
+        'If it waits too long, see the DisruptionGuarded condition in `kubectl describe raft ' + params.metadata.name + ' -n ' + request.namespace + '`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

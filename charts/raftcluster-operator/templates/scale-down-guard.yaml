@@ -194,13 +194,11 @@ spec:
           (variables.lowest > variables.after ? ' and no lower' : '') +
           '), and wait after each until the dead voters are removed.' +
           (variables.isPlannable && variables.after > 0 ?
-           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
-           ' --replicas=' + string(variables.after) + '` does this for you.' : '')
+           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) + '` does this for you.' : '')
     - name: splitAdvice
       expression: |-
         variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :
-          'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +
-          request.namespace + ' --replicas=' + string(variables.after) + '`.'
+          'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) + '`.'
     - name: storageAdvice
       expression: |-
         variables.deletesPvcs ? ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
@@ -215,8 +213,7 @@ spec:
       expression: |-
         !(params.spec.store.type in ['Nats']) ||
         !variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :
-          ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
-          ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
+          ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
     - name: message
       expression: |-
         variables.dataCause != '' ?
@@ -236,7 +233,7 @@ spec:
   validations:
     - expression: variables.isSafe
       message: This scale-down risks the quorum of a RaftCluster.
-      messageExpression: variables.message + ' To override the guard, run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"scaleDownGuard":"Off"}}\'`' + '.'
+      messageExpression: variables.message + ' To override the guard, run `kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"scaleDownGuard":"Off"}}\'`.'
       reason: Forbidden
   auditAnnotations:
     - key: scale-down
@@ -450,13 +447,11 @@ spec:
           (variables.lowest > variables.after ? ' and no lower' : '') +
           '), and wait after each until the dead voters are removed.' +
           (variables.isPlannable && variables.after > 0 ?
-           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
-           ' --replicas=' + string(variables.after) + '` does this for you.' : '')
+           ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) + '` does this for you.' : '')
     - name: splitAdvice
       expression: |-
         variables.startBefore != variables.startAfter ? 'Change only ordinals.start and the replicas first.' :
-          'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' +
-          request.namespace + ' --replicas=' + string(variables.after) + '`.'
+          'Change only the replicas first, with `kubectl scale statefulset/' + oldObject.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) + '`.'
     - name: storageAdvice
       expression: |-
         variables.deletesPvcs ? ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
@@ -471,8 +466,7 @@ spec:
       expression: |-
         !(params.spec.store.type in ['Nats']) ||
         !variables.isPlannable || variables.after == 0 || variables.bottom > 0 ? '' :
-          ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace +
-          ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
+          ' With planned scaling enabled, `kubectl scale raft/' + params.metadata.name + ' -n ' + request.namespace + ' --replicas=' + string(variables.after) + '` moves the data before each pod stops.'
     - name: message
       expression: |-
         variables.dataCause != '' ?
@@ -731,7 +725,7 @@ spec:
   validations:
     - expression: variables.isSafe
       message: This StatefulSet leaves out voters of a RaftCluster, which risks its quorum.
-      messageExpression: variables.message + ' To override the guard, run ' + '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"scaleDownGuard":"Off"}}\'`' + '.'
+      messageExpression: variables.message + ' To override the guard, run `kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"scaleDownGuard":"Off"}}\'`.'
       reason: Forbidden
   auditAnnotations:
     - key: scale-down

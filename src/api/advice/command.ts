@@ -4,6 +4,7 @@ import { guardCommands } from './commands/guards.ts';
 import { inspectCommands } from './commands/inspect.ts';
 import { memberCommands } from './commands/members.ts';
 import { pluginCommands } from './commands/plugin.ts';
+import { policyCommands } from './commands/policies.ts';
 import { reportCommands } from './commands/report.ts';
 
 /** Every command that the operator, the plugin or an admission policy suggests is made by one of these. */
@@ -13,6 +14,7 @@ const builders = {
   ...guardCommands,
   ...deletionCommands,
   ...pluginCommands,
+  ...policyCommands,
   ...reportCommands,
 } as const;
 
