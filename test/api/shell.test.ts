@@ -3,8 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
+import { commandLine } from '../../src/api/advice/command.ts';
+import { plainShell } from '../../src/api/advice/commands/builder.ts';
 import { sh } from '../../src/api/shell.ts';
-import { advice } from '../../src/stores/etcd/driver.ts';
 
 /** The arguments that a shell passes to the program of this command. */
 function argumentsOf(command: string): readonly string[] {
@@ -23,11 +24,7 @@ test('plain words are not quoted, and an empty list leaves no gap', () =>
 
 test('a peer URL that etcd accepts stays one argument of the suggested command', () => {
   const url = 'http://db-1.db:2380?;echo MARKER';
-  expect(argumentsOf(advice.joining.add('db-1', url))).toEqual([
-    'member',
-    'add',
-    'db-1',
-    '--learner',
-    `--peer-urls=${url}`,
-  ]);
+  expect(
+    argumentsOf(String(commandLine({ kind: 'AddEtcdLearner', member: 'db-1', values: [url] }, plainShell))),
+  ).toEqual(['member', 'add', 'db-1', '--learner', `--peer-urls=${url}`]);
 });

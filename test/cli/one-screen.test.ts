@@ -198,9 +198,13 @@ describe.each(['RaftCluster', 'StatefulSet'] as const)('the verdicts of the oper
 });
 
 test.each(['RaftCluster', 'StatefulSet'] as const)('a %s that refuses writes boasts of no tolerance', (kind) => {
-  const report = reportOn(three, ({ world }) => world.responds('etcd-0', { alarm: 'The quota is reached.' }), kind);
+  const report = reportOn(
+    three,
+    ({ world }) => world.responds('etcd-0', { alarms: [{ name: 'NOSPACE', members: [] }] }),
+    kind,
+  );
   expect([report.verdict, report.summary]).toEqual(['findings', 'The store refuses writes.']);
-  expect(shown(report).above).toContain('The quota is reached.');
+  expect(shown(report).above).toContain('etcd raised the NOSPACE alarm and rejects writes.');
 });
 
 test('a member that reports only that it has no leader is responding', () => {

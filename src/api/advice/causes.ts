@@ -1,7 +1,15 @@
 import type { Reason } from '../reasons.ts';
 
 /** Causes in the members and their pods, more specific than any reason. */
-const memberCauses = ['PodNotRunning'] as const;
+const memberCauses = [
+  'PodNotRunning',
+  'PodSilent',
+  'PodsNotCreated',
+  'VolumesLost',
+  'MarkedRemoved',
+  'LeftOverMember',
+  'ReplicaNotCurrent',
+] as const;
 
 /** The same for the disruption guard. */
 const guardCauses = ['ControllerAsleep'] as const;

@@ -1,16 +1,20 @@
 import type { Builder, Risk, Shell } from './commands/builder.ts';
 import { deletionCommands } from './commands/deletions.ts';
+import { etcdCommands } from './commands/etcd.ts';
 import { guardCommands } from './commands/guards.ts';
 import { inspectCommands } from './commands/inspect.ts';
 import { memberCommands } from './commands/members.ts';
 import { pluginCommands } from './commands/plugin.ts';
 import { policyCommands } from './commands/policies.ts';
+import { repairCommands } from './commands/repairs.ts';
 import { reportCommands } from './commands/report.ts';
 
 /** Every command that the operator, the plugin or an admission policy suggests is made by one of these. */
 const builders = {
   ...inspectCommands,
   ...memberCommands,
+  ...repairCommands,
+  ...etcdCommands,
   ...guardCommands,
   ...deletionCommands,
   ...pluginCommands,

@@ -1,4 +1,6 @@
 /** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
+import { render } from '../../api/advice/message.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import { sh } from '../../api/shell.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
@@ -40,12 +42,12 @@ export function rolloutOf({ cluster, pod, inspection, operator }: Subject): Roll
 }
 
 function quorumVerified(
-  { pod }: Subject,
+  { pod, cluster }: Subject,
   { context: { state }, desiredBudget }: RolloutContext,
 ): Objection | undefined {
   if (desiredBudget !== undefined) return undefined;
   const cause = (state.problem ?? state.disagreement)?.message ?? 'Another voter is impaired, or in another cluster.';
-  const message = `No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume. ${cause}`;
+  const message = `No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume. ${render(explain(cause, cluster))}`;
   return state.quorumHealthy === 'False' ? unsafe(message) : unverified(message);
 }
 
@@ -114,7 +116,7 @@ function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext
   const step = { set, pod };
   // An alarm makes every pod not Ready. The store's procedure refuses, or clears it before the pod is recreated.
   const isOnlyAlarmed =
-    rolling.context.state.leader?.view.alarm !== undefined &&
+    rolling.context.state.leader?.view.alarms !== undefined &&
     lowerPods(step).every((name) => severityOf(name, rolling) < severity.notLive);
   const checks = stopRuleWithout(isOnlyAlarmed ? [...notApplicable, 'lowerPodsReady'] : notApplicable);
   const holds = checks.flatMap(([, check]) => check(step, rolling) ?? []);

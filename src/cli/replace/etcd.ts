@@ -1,8 +1,12 @@
 /** An etcd member's ID belongs to its volume, so the old member is removed before the pod starts on an empty one. */
+import { render } from '../../api/advice/message.ts';
 import { sh } from '../../api/shell.ts';
 import { stores } from '../../api/stores.ts';
 import { labelOf } from '../../api/text.ts';
-import { memberNameOf, templateProblem } from '../../membership/assess/rejoin-advice.ts';
+import { memberNameOf, templateProblem } from '../../membership/assess/rejoining.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
+import { alarmAdvice } from '../../membership/diagnose/pods/alarms.ts';
+import type { Alarm } from '../../membership/model/evidence.ts';
 import { peerUrlOf } from '../../membership/model/peer-address.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import { peerOf, retried, unsafe, unverified } from './procedure.ts';
@@ -24,7 +28,7 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
     subject.isLive ? retried(etcdctl(sh`member remove ${id}`), 3) : etcdctl(sh`member remove ${id}`);
   const removal = [
     ...(old ? [remove(old.id)] : []),
-    ...(alarmOf(subject) === undefined ? [] : [etcdctl('alarm disarm')]),
+    ...(alarmsOf(subject) === undefined ? [] : [etcdctl('alarm disarm')]),
   ];
   if (workload.set.startup?.kind === 'joinsFixedPeers') {
     const joining = fixedPeerJoining(subject, etcdctl);
@@ -43,7 +47,7 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
 
 function startupObjection({ workload: { set }, ordinal, pod, cluster }: Subject): Objection | undefined {
   const problem = templateProblem(set, ordinal, cluster.context);
-  if (problem !== undefined) return unsafe(problem);
+  if (problem !== undefined) return unsafe(render(explain(problem, cluster)));
   if (set.startup === undefined || set.startup.kind === 'bootstraps')
     return unverified(
       'The pod template does not show that an empty pod joins the cluster instead of starting a second one. ' +
@@ -59,21 +63,20 @@ function startupObjection({ workload: { set }, ordinal, pod, cluster }: Subject)
   );
 }
 
-function alarmOf({ cluster }: Subject): string | undefined {
-  return cluster.context.state.leader?.view.alarm;
+function alarmsOf({ cluster }: Subject): readonly Alarm[] | undefined {
+  return cluster.context.state.leader?.view.alarms;
 }
 
 /** A new member would copy the fault of another one, so the only alarm that is allowed is this member's own corruption. */
 function alarmObjection(subject: Subject): Objection | undefined {
-  const alarm = alarmOf(subject);
-  if (alarm === undefined) return undefined;
-  const raised = Array.from(
-    alarm.matchAll(/raised the (\w+) alarm(?: on member (\w+(?:, \w+)*))?/g),
-    ([, name, on]) => ({ name, on }),
+  const alarms = alarmsOf(subject);
+  if (alarms === undefined) return undefined;
+  const isOwn = alarms.every(
+    ({ name, members }) =>
+      name === 'CORRUPT' && members.length === 1 && subject.members.some(({ id }) => id === members[0]),
   );
-  const [first, another] = raised;
-  const isOwn = first?.name === 'CORRUPT' && !another && subject.members.some(({ id }) => id === first.on);
-  return isOwn ? undefined : unsafe(`Replacing ${subject.pod.name} does not clear this alarm. ${alarm}`);
+  const remedy = render(alarmAdvice(alarms, subject.cluster.context.settings));
+  return isOwn ? undefined : unsafe(`Replacing ${subject.pod.name} does not clear this alarm. ${remedy}`);
 }
 
 /** etcd adds no member while another voter is down. */

@@ -1,7 +1,9 @@
+import { render } from '../../api/advice/message.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import { sh } from '../../api/shell.ts';
 import { assess } from '../../membership/assess/assess.ts';
-import { memberAdvice } from '../../membership/assess/member-advice.ts';
-import { dataLossAdvice } from '../../membership/assess/quorum-advice.ts';
+import { memberAdvice } from '../../membership/diagnose/pods/member.ts';
+import { dataLossAdvice } from '../../membership/diagnose/pods/quorum.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
 import { podName } from '../../membership/model/observation.ts';
@@ -151,9 +153,11 @@ function failureOf(result: ReadResult | undefined) {
 }
 
 /** Why no leader is verified, unless the cause is a pod that `podCauses` names. */
-function stateCause({ context: { state, raft } }: Inspection): readonly string[] {
+function stateCause({ context }: Inspection): readonly string[] {
+  const { state, raft } = context;
   if (state.quorumHealthy !== 'Unknown') return [];
-  const { reason, message } = state.problem;
+  const { reason } = state.problem;
+  const message = render(explain(state.problem.message, assess(context)));
   const isOfPod = raft.newest.values().some(({ result }) => result.kind !== 'view' && message.includes(result.message));
   if (reason === 'LeaderUnmanaged')
     return ['The leader runs in none of these pods. If its StatefulSet is in this namespace, name that one too.'];
@@ -165,7 +169,7 @@ function lossNotes({ context }: Inspection): readonly string[] {
   const { facts, settings, raft } = context;
   const { comparison } = facts;
   if (comparison?.kind === 'failed') return [`The data of the members was not compared: ${comparison.cause}.`];
-  return isSilent(context) ? [dataLossAdvice(facts, settings, raft) ?? []].flat() : [];
+  return isSilent(context) ? [dataLossAdvice(facts, settings, raft) ?? []].flat().map((each) => render(each)) : [];
 }
 
 /** The warning for a store whose silence may be a lost quorum. */
@@ -235,11 +239,12 @@ function podCauses(
 
 /** What the operator would advise for each member that is not live. A tunnel that failed says nothing about its member. */
 function repairNotes({ context, unreached }: Inspection, down: ReadonlyMap<string, PodFailure>): readonly string[] {
-  const entries = assess(context).assessments.flatMap((assessment) => {
+  const cluster = assess(context);
+  const entries = cluster.assessments.flatMap((assessment) => {
     const { pod, name } = assessment.target;
     const isAssessed = !assessment.live && (down.has(pod ?? '') || !unreached.has(pod ?? ''));
-    const advice = isAssessed ? memberAdvice(assessment, context) : undefined;
-    return advice === undefined ? [] : [[pod ?? name, advice] as const];
+    const advice = isAssessed ? memberAdvice(assessment, cluster) : undefined;
+    return advice === undefined ? [] : [[pod ?? name, render(advice)] as const];
   });
   return grouped(entries.toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
 }

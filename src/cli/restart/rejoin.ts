@@ -1,3 +1,5 @@
+import { render } from '../../api/advice/message.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import { sh } from '../../api/shell.ts';
 import type { Absentee } from '../../membership/assess/absentees.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
@@ -18,9 +20,10 @@ const advised: ReadonlySet<Absentee['why']> = new Set(['Joining', 'OldData', 'Cr
 
 /** The first pod that was restarted, and that the committed configuration does not list. */
 export function lostMember(
-  { context, assessments, absentees }: ClusterAssessment,
+  cluster: ClusterAssessment,
   { scope, selected, nonMembers = [] }: Selection,
 ): LostMember | undefined {
+  const { context, assessments, absentees } = cluster;
   const { state, facts, traits, settings } = context;
   const pod = scope
     .filter((name) => !nonMembers.includes(name))
@@ -31,7 +34,8 @@ export function lostMember(
   if (!state.committed || pod === undefined) return undefined;
   const seed = seedAdvice(pod, { context });
   if (seed !== undefined) return { pod, message: seed, needsRepair: true };
-  const advice = absentees.find((each) => each.pod === pod && advised.has(each.why))?.message;
+  const absentee = absentees.find((each) => each.pod === pod && advised.has(each.why));
+  const advice = absentee && render(explain(absentee.message, cluster));
   const logs = sh`kubectl logs -n ${settings.namespace} ${pod}`;
   const message = traits.rejoins
     ? `Pod ${pod} is not a member now, and should join by itself. ${advice ?? `If this lasts, check \`${logs}\`.`}`

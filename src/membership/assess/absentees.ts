@@ -1,7 +1,9 @@
-import { sh } from '../../api/shell.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
 import { expectedNames, ordinalIn } from '../views/responses.ts';
 import type { Reading } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { podOrdinalOf } from '../model/identity.ts';
 import { isCrashLooping, isDesired, podName } from '../model/observation.ts';
 import type { PodOrdinal } from '../model/observation.ts';
@@ -9,13 +11,11 @@ import type { Settings } from '../model/settings.ts';
 import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { isInOwnConfiguration } from '../views/leadership.ts';
-import { detailsCommand, whyNotRunning } from '../views/not-running.ts';
+import { failureOf, whyNotRunning } from '../views/not-running.ts';
+import { asSentence, quotation } from '../views/quotation.ts';
 import { selfReportOf } from '../views/self-report.ts';
-import { keepsVolumes } from '../views/volumes.ts';
-import { overrideFor } from './deletion-guard.ts';
 import { isStarting } from './non-members.ts';
-import { rejoinAdvice } from './rejoin-advice.ts';
-import { failureOf, replaceAdvice } from './repair-advice.ts';
+import { rejoiningOf } from './rejoining.ts';
 import { describeMissingSeed } from './seeds.ts';
 
 /** A pod that exists but is not known to run its expected member, and why. */
@@ -33,7 +33,7 @@ export interface Absentee {
     | 'Leaving'
     | 'Removed'
     | 'RejoinDelay';
-  readonly message: string;
+  readonly message: Explanation;
   readonly inRange: boolean;
   /** The pod is desired and should be a member by now. */
   readonly isMissing: boolean;
@@ -55,7 +55,7 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
       podOrdinal && inRange && !isMember
         ? (afterRemoval(pod, context) ??
           withoutSeed(found, podOrdinal, context) ??
-          withRestart(withAdvice(found, podOrdinal, context), pod, context))
+          withRestart(withCause(found, podOrdinal, context), pod, context))
         : found;
     absentees.push({ pod, ...cause, inRange, isMissing: inRange && isMissing(pod, cause, context) });
   });
@@ -93,16 +93,8 @@ function withRestart(found: Found, pod: string, context: Context): Found {
   const isRunning = whyNotRunning(pod, context) === undefined;
   const isStray = isRunning && ['Joining', 'Unreachable'].includes(found.why) && !isStarting(pod, context);
   if (!isStray || !context.traits.rejoins || !context.state.leader || !hasMemberSiblings(pod, context)) return found;
-  const state = found.message.replace(/(?<![.?!])$/, '.');
-  return { ...found, message: `${state} If its member was removed, ${restartAdvice(pod, context)}` };
-}
-
-/** Ends a sentence. */
-function restartAdvice(pod: string, context: Context): string {
-  const restart = overrideFor('pod', [pod], context) + sh`kubectl delete pod ${pod} -n ${context.settings.namespace}`;
-  const risk =
-    keepsVolumes(pod, context.facts) === false ? ' That erases its data, because it has no PVC that stays.' : '';
-  return `run \`${restart}\`.${risk}`;
+  const suspicion = symptom({ kind: 'RemovedWhileRunning', pod, isReported: false });
+  return { ...found, message: sentences(asSentence(found.message), suspicion) };
 }
 
 const leaving: Found = {
@@ -111,16 +103,16 @@ const leaving: Found = {
 };
 
 function whyAbsent(name: string, reading: Reading | undefined): Found {
-  const result = reading?.result;
-  if (!result) return { why: 'NotAsked', message: 'The pod has not been queried yet.' };
-  if (result.kind === 'notClustered') return { why: 'NotClustered', message: result.message };
+  if (!reading) return { why: 'NotAsked', message: 'The pod has not been queried yet.' };
+  const { pod, result } = reading;
+  if (result.kind === 'notClustered') return { why: 'NotClustered', message: quotation(pod, result.message) };
   if (result.kind === 'failed') {
     const isRefused = result.failure === 'unauthorized' || result.failure === 'forbidden';
-    return { why: isRefused ? 'Unauthorized' : 'Unreachable', message: result.message };
+    return { why: isRefused ? 'Unauthorized' : 'Unreachable', message: quotation(pod, result.message) };
   }
   return result.view.name === name
     ? { why: 'Joining', message: 'The pod has clustering enabled, but the leader does not list it as a member.' }
-    : { why: 'OtherId', message: `The pod reports the ID ${result.view.name}, not ${name}.` };
+    : { why: 'OtherId', message: text`The pod reports the ID ${quotation(pod, result.view.name)}, not ${name}.` };
 }
 
 /** How long a member takes to join once the store accepts it again. Milliseconds. */
@@ -133,7 +125,7 @@ function afterRemoval(pod: string, context: Context): Found | undefined {
   if (traits.rejoins && result?.kind === 'failed' && result.failure === 'removed') {
     return {
       why: 'Removed',
-      message: `The member was removed while it was running. To let it join again, ${restartAdvice(pod, context)}`,
+      message: text`The member was removed while it was running. ${symptom({ kind: 'RemovedWhileRunning', pod, isReported: true })}`,
     };
   }
   if (traits.rejoinDelay === undefined || result?.kind !== 'view') return undefined;
@@ -153,26 +145,25 @@ function withoutSeed({ why }: Found, { set, ordinal }: PodOrdinal, context: Cont
 }
 
 /** A desired pod that does not respond may be unable to start. One that responds may be running on a removed member's data. */
-function withAdvice(found: Found, podOrdinal: PodOrdinal, context: Context): Found {
+function withCause(found: Found, podOrdinal: PodOrdinal, context: Context): Found {
   const pod = podName(podOrdinal.set, podOrdinal.ordinal);
   const isSilent = found.why === 'Unreachable' || found.why === 'NotAsked';
   if (!isSilent && !(found.why === 'Joining' && isLeftOut(context.raft.newest.get(pod)))) return found;
-  const advice = rejoinAdvice(podOrdinal, context);
-  // A pod on an empty volume joins only once it is unsealed, which the advice would hide.
-  if (advice?.cause === 'Joining' && isSealed(context.raft.newest.get(pod)))
-    return { why: 'Joining', message: `The pod is sealed, and joins once it is unsealed. ${advice.message}` };
-  if (advice && advice.cause !== 'Unverified') return { why: advice.cause, message: advice.message };
+  const rejoining = rejoiningOf(podOrdinal, context);
+  if (rejoining && rejoining.cause !== 'Unverified') {
+    // A pod on an empty volume joins only once it is unsealed, which the advice would hide.
+    const isWaiting = rejoining.cause === 'Joining' && isSealed(context.raft.newest.get(pod));
+    const sealed = isWaiting && 'The pod is sealed, and joins once it is unsealed.';
+    return { why: rejoining.cause, message: sentences(sealed, symptom({ kind: 'CannotRejoin', rejoining })) };
+  }
   if (!isSilent) return found;
-  if (advice && selfReportOf(pod, context.raft).selfReport === 'Removed') {
-    const rejoin = replaceAdvice('To let the pod join again', pod, context);
-    return { why: 'Removed', message: `Its member was removed, and cannot restart on the old data. ${rejoin}` };
+  if (rejoining && selfReportOf(pod, context.raft).selfReport === 'Removed') {
+    const removed = symptom({ kind: 'RemovedForGood', pod, isReported: true });
+    return { why: 'Removed', message: text`Its member was removed, and cannot restart on the old data. ${removed}` };
   }
   if (!isCrashLooping(pod, context.facts)) return withPodProblem(found, pod, context);
-  const log = sh`kubectl logs -n ${context.settings.namespace} ${pod} --previous`;
-  const state = 'The pod is crash-looping and is not a member.';
-  if (!advice) return { why: 'CrashLooping', message: `${state} Check \`${log}\`.` };
-  const replace = replaceAdvice('If its log says that it was removed', pod, context);
-  return { why: 'CrashLooping', message: `${state} ${replace} Check \`${log}\`. ${advice.message}` };
+  const crashes = symptom({ kind: 'CrashesOutside', pod, rejoining });
+  return { why: 'CrashLooping', message: text`The pod is crash-looping and is not a member. ${crashes}` };
 }
 
 /** The error of the query would blame the address or the network. */
@@ -180,14 +171,14 @@ function withPodProblem(found: Found, pod: string, context: Context): Found {
   const notRunning = whyNotRunning(pod, context);
   const isHanging = failureOf(pod, context) === 'timeout';
   if (!notRunning && isHanging && hasRunForLong(pod, context) && context.state.leader) {
-    const remedy = context.traits.rejoins ? '' : ` ${replaceAdvice('If its member was removed', pod, context)}`;
-    return { why: 'Unreachable', message: `The pod does not respond, and is not a member.${remedy}` };
+    const remedy = !context.traits.rejoins && symptom({ kind: 'RemovedForGood', pod, isReported: false });
+    return { why: 'Unreachable', message: sentences('The pod does not respond, and is not a member.', remedy) };
   }
   if (notRunning?.isStuck !== true) return found;
-  const command = detailsCommand(notRunning, context.settings);
+  const { reason } = notRunning;
   return {
     ...found,
-    message: `The pod is not running (${notRunning.reason}) and is not a member. Check \`${command}\`.`,
+    message: text`The pod is not running (${reason}) and is not a member. ${symptom({ kind: 'PodNotRunning', pod, reason })}`,
   };
 }
 

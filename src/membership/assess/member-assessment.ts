@@ -17,7 +17,7 @@ import type { Target } from '../state/target.ts';
 import type { Assessment } from './assessment.ts';
 import { describePending, lateRemovalAdvice } from './late-removal.ts';
 import { liveMembers } from './member-liveness.ts';
-import { mayHaveLostDisk } from './member-advice.ts';
+import { mayHaveLostDisk } from './lost-disk.ts';
 
 /** `chosen` is the next member to remove. The others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {

@@ -10,7 +10,7 @@ import { quorumOf } from '../views/quorum.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { liveMembers } from './member-liveness.ts';
 import { sizeWithoutNonMembers } from './non-members.ts';
-import { scaleDownWarning } from './rejoin-advice.ts';
+import { scaleDownWarning } from './rejoining.ts';
 
 /** The cluster-wide numbers that limit a scale-down. */
 interface Margin {

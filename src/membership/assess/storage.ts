@@ -8,7 +8,7 @@ import { memberTarget } from '../state/target.ts';
 import { isSameLeader } from '../views/history.ts';
 import type { PodView } from '../views/leadership.ts';
 import { isHibernating } from '../views/hibernation.ts';
-import { leaderlessVoters } from '../views/no-leader.ts';
+import { leaderlessVoters } from '../views/leaderless-voters.ts';
 import type { RaftState } from '../views/raft-state.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { pvcsOf, pvcsOfMember } from '../views/volumes.ts';

@@ -7,12 +7,19 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Symptom, SymptomPart } from '../model/explanation.ts';
 import { guardAdvice } from './advice/guard.ts';
 import { memberSymptomAdvice } from './advice/members.ts';
+import { problemAdvice } from './advice/problems.ts';
 import type { AdviceTable } from './advice/table.ts';
 
 /** A message that may still have symptoms in it. */
 export type Draft = Text<SymptomPart | MessagePart>;
 
-const advice: AdviceTable<Symptom> = { ...memberSymptomAdvice, ...guardAdvice, ...scalingAdvice, ...dataAdvice };
+const advice: AdviceTable<Symptom> = {
+  ...memberSymptomAdvice,
+  ...problemAdvice,
+  ...guardAdvice,
+  ...scalingAdvice,
+  ...dataAdvice,
+};
 
 /** Puts the advice for each symptom in its place. */
 export function explain(draft: Draft, cluster: ClusterAssessment): Message {

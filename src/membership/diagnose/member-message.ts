@@ -1,17 +1,17 @@
 import { sentences } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
-import { memberAdvice } from '../assess/member-advice.ts';
 import { describeVerdict } from '../assess/member-assessment.ts';
 import { whyNotLive } from '../assess/member-liveness.ts';
 import type { Draft } from './explain.ts';
+import { memberAdvice } from './pods/member.ts';
 
 /** For a member that is kept, the message also says why it is not live, and the remedy. */
-export function memberMessage(assessment: Assessment, { context }: ClusterAssessment): Draft {
+export function memberMessage(assessment: Assessment, cluster: ClusterAssessment): Draft {
   const { target, suffrage, refusal } = assessment;
   const { verdict, reason } = refusal;
   // Keep the `Settling` message constant, so that events count it as a repeat. `removableAt` has the time.
   const message = reason === 'Settling' ? refusal.message : describeVerdict(assessment);
-  const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, context) : undefined;
-  return sentences(message, why && `The member ${why}.`, memberAdvice(assessment, context));
+  const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, cluster.context) : undefined;
+  return sentences(message, why && `The member ${why}.`, memberAdvice(assessment, cluster));
 }

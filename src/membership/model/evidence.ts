@@ -35,10 +35,8 @@ export interface View extends Pick<Member, 'isAnonymous'> {
   readonly clusterName: string;
   /** The store version that the node reports, e.g. `1.35.2`. Absent if unknown. */
   readonly version?: string;
-  /** An alarm that keeps the store from serving clients: its state, cause and remedy, as sentences. */
-  readonly alarm?: string;
-  /** IDs of the members whose data the alarm reports as corrupt. */
-  readonly damaged?: readonly string[];
+  /** The alarms that keep the store from serving clients, sorted by name. Absent if there are none. */
+  readonly alarms?: readonly Alarm[];
   readonly role: RaftRole;
   /** The leader that it follows, its own ID if it leads, or `null` if it knows no leader. */
   readonly leaderId: string | null;
@@ -298,3 +296,11 @@ export type RemovalResponse =
   /** An error, a reset or a timeout. The removal may have happened, or may happen later. */
   | { readonly kind: 'unknown'; readonly message: string }
   | { readonly kind: 'notSent'; readonly why: 'noOpenConnection' | 'tooLate' };
+
+/** An alarm of etcd. */
+export interface Alarm {
+  /** Such as `NOSPACE` or `CORRUPT`. */
+  readonly name: string;
+  /** IDs of the members that raised it. */
+  readonly members: readonly string[];
+}

@@ -221,8 +221,8 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly removalRight: string;
   /** Why it may lack an endpoint to remove members, and the remedy. The default blames an old version. */
   readonly lacksRemoval?: string;
-  /** The command with which a user removes a member. Only for messages: no check depends on it. */
-  readonly removeCommand?: (id: string) => string;
+  /** The client with which a user can change its members, if steps can name its commands. No check depends on it. */
+  readonly client?: 'etcdctl';
   /** For a store whose pods must be added before they start. */
   readonly joining?: JoinAdvice;
 }

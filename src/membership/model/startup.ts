@@ -9,14 +9,10 @@ export type Startup =
   /** It adds itself, and also discards the data of a removed member. */
   | { readonly kind: 'repairsItself' };
 
-/** A store's own words for the steps by which a user lets a pod join. */
+/** A store's own words for the settings that let a pod join. */
 export interface JoinAdvice {
   /** The setting with which an empty pod joins instead of starting a new cluster. */
   readonly joinSetting: string;
   /** The name of the setting that lists the peers. */
   readonly peersSetting: string;
-  /** The command that adds a learner. */
-  readonly add: (name: string, peerUrl: string) => string;
-  /** The command that promotes a learner. */
-  readonly promote: (id: string) => string;
 }

@@ -6,7 +6,7 @@ import { counted } from '../../api/text.ts';
 import { requestCommand } from '../../api/annotations.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import { knownSet } from '../assess/min-safe-replicas.ts';
-import { quorumLostAdvice } from '../assess/quorum-advice.ts';
+import { symptom } from '../model/explanation.ts';
 import { firstFailure } from '../model/check.ts';
 import type { Action } from '../model/action.ts';
 import type { ConditionReport, ScalingRecord } from '../model/records.ts';
@@ -202,9 +202,8 @@ function overruled(scaling: ScalingContext): ConditionReport {
   return { status: 'False', reason: 'ScalingOverruled', message };
 }
 
-function remedyFor({ set, context: { facts, settings, state, raft } }: ScalingContext): Explanation {
-  if (state.problem?.reason === 'QuorumLost')
-    return text`${state.problem.message} ${quorumLostAdvice({ facts, settings, raft, state })}`;
+function remedyFor({ set, context: { facts, settings, state } }: ScalingContext): Explanation {
+  if (state.problem?.reason === 'QuorumLost') return text`${state.problem.message} ${symptom({ kind: 'QuorumLost' })}`;
   // spec.replicas cannot be 0.
   const keep =
     set.replicas === 0

@@ -1,6 +1,8 @@
+import { text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
 import type { Reading, View } from '../model/evidence.ts';
-import { labelIn, namingAdvice, viewLabel } from '../model/identity.ts';
+import { symptom } from '../model/explanation.ts';
+import { labelIn, viewLabel } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { CommitProof } from './commit-proof.ts';
@@ -10,6 +12,7 @@ import { isCredibleClaim, isInOwnConfiguration, newestTerm } from './leadership.
 import type { PodView } from './leadership.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
+import { quotation } from './quotation.ts';
 import { operatorShortOfCpu } from './short-of-cpu.ts';
 
 /** Whether the cluster has a verified leader. The checks `leaderAccepts` and `viewsAgree` read this. */
@@ -109,7 +112,7 @@ export function staleClaimsIn({ claims: { claimants } }: RaftState): readonly Po
 function foreignVoters({ newest }: RaftState): Problem | undefined {
   for (const { pod, result } of newest.values())
     if (result.kind === 'failed' && result.hasForeignVoters)
-      return problem('StoreUnsupported', `${pod}: ${result.message}.`);
+      return problem('StoreUnsupported', text`${pod}: ${quotation(pod, result.message)}.`);
   return undefined;
 }
 
@@ -124,7 +127,7 @@ function splitBrain(
     const clusters = [...Map.groupBy(named, ({ cluster }) => cluster)]
       .map(([cluster, members]) => `${cluster} (${someOf(members.map(({ pod }) => pod))})`)
       .toSorted();
-    return problem('SplitBrain', `The nodes belong to different clusters: ${clusters.join(', ')}. ${splitBrainRemedy}`);
+    return problem('SplitBrain', text`The nodes belong to different clusters: ${clusters.join(', ')}. ${twoClusters}`);
   }
   if (claims.claimants.length < 2) return undefined;
   const leaders = claims.claimants
@@ -138,15 +141,14 @@ function splitBrain(
     return claim.view.term === highest || (since !== undefined && claim.queriedAt >= since + staleClaimGrace);
   });
   return isPersistent
-    ? problem('SplitBrain', `More than one node is acting as leader: ${leaders}. ${splitBrainRemedy}`)
+    ? problem('SplitBrain', text`More than one node is acting as leader: ${leaders}. ${twoClusters}`)
     : problem(
         'ViewsDisagree',
         `More than one node claims leadership: ${leaders}. A stale leader normally steps down within seconds.`,
       );
 }
 
-const splitBrainRemedy =
-  'Find out which cluster has your data before you stop the pods of the other (docs/runbooks/split-brain.md). No member is removed until then.';
+const twoClusters = symptom({ kind: 'TwoClusters' });
 
 /** The voter count reveals a first pod that bootstrapped itself. */
 function describeClaim(view: View): string {
@@ -159,8 +161,11 @@ function describeClaim(view: View): string {
 function unusableClaim(claim: PodView, { misnamed, stale }: RaftState): Problem {
   const { pod, view } = claim;
   if (misnamed.includes(claim)) {
-    const why = `which does not match spec.members[].memberId. ${namingAdvice(pod, view.name)}`;
-    return problem('IdentityMismatch', `Pod ${pod} is the leader, but reports the ID ${view.name}, ${why}`);
+    const why = text`which does not match spec.members[].memberId. ${symptom({ kind: 'NameMismatch', pod, name: view.name })}`;
+    return problem(
+      'IdentityMismatch',
+      text`Pod ${pod} is the leader, but reports the ID ${quotation(pod, view.name)}, ${why}`,
+    );
   }
   return stale.includes(claim)
     ? problem('ViewsDisagree', `Pod ${pod} was the leader, but has since been replaced.`)
@@ -186,7 +191,7 @@ function notFollowed(facts: Facts, settings: Settings, raft: RaftState, leader: 
     return problem('ViewsDisagree', `${counts}. Voters that disagree: ${disagreeing.join(', ')}.`);
   }
   const { reason, message } = whyUnknown(facts, settings, raft);
-  return problem(reason, `${counts}. ${message}`);
+  return problem(reason, text`${counts}. ${message}`);
 }
 
 /**
@@ -252,13 +257,11 @@ export function slowStore(
       'AdminUnreachable',
       `Reading the store took over ${seconds(readBudget)} while ${operatorShortOfCpu}.`,
     );
-  // A new reason would make the status unreadable to older versions after a rollback.
-  return problem(
-    'AdminUnreachable',
+  const state =
     `The store is too slow: reading its members took ${seconds(total)}, and ${part} alone took ` +
-      `${seconds(duration)}. The operator acts only on reads that complete within ${seconds(readBudget)}. ` +
-      'Check the load on the store, the network latency, and whether the operator is CPU-throttled.',
-  );
+    `${seconds(duration)}. The operator acts only on reads that complete within ${seconds(readBudget)}.`;
+  // A new reason would make the status unreadable to older versions after a rollback.
+  return problem('AdminUnreachable', text`${state} ${symptom({ kind: 'StoreSlow' })}`);
 }
 
 function durationOf({ queriedAt, respondedAt }: Reading): number {

@@ -1,13 +1,16 @@
+import { evidence, text } from '../../api/advice/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { DataComparison } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
 import { labelIn, memberNameFor, viewLabel } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
 import { lastQuorumReason, outageStart } from '../model/stored-conditions.ts';
 import type { PodView } from './leadership.ts';
-import { lastKnownVoters, problem } from './no-leader.ts';
+import { lastKnownVoters } from './leaderless-voters.ts';
+import { problem } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
 import type { RaftState } from './raft-state.ts';
 import { ordinalIn } from './responses.ts';
@@ -96,8 +99,6 @@ const suspectReasons: ReadonlySet<string | undefined> = new Set(['QuorumLost', '
 /** A member goes live seconds after its PVC is created, and the two times come from different clocks. Milliseconds. */
 const clockSkew = 300_000;
 
-const runbook = 'docs/runbooks/split-brain.md';
-
 /** Why the voters are not known to hold the same data. Undefined if they are, or nothing suggests otherwise. */
 export function dataProblem(facts: Facts, settings: Settings, raft: RaftState): Problem | undefined {
   const { comparison } = facts;
@@ -106,10 +107,7 @@ export function dataProblem(facts: Facts, settings: Settings, raft: RaftState): 
   const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id)).join(', ');
   if (comparison.kind === 'different') {
     const difference = `The data of ${labels(comparison.members)} differs from that of ${labels([comparison.reference])}`;
-    return problem(
-      'SplitBrain',
-      `${difference}. Do not delete any PVC: either side may hold the only copy (${runbook}).`,
-    );
+    return problem('SplitBrain', text`${difference}. ${symptom({ kind: 'DataDiffers' })}`);
   }
   const { voters, required } = openCheck(facts, settings, raft);
   const open = uncompared(voters, comparison);
@@ -118,15 +116,17 @@ export function dataProblem(facts: Facts, settings: Settings, raft: RaftState): 
   if (absent.length === 0) return undefined;
   return problem(
     'ViewsDisagree',
-    `Voters that are not live may hold data that the others lack: ${labels(absent)}. Keep their PVCs, and start them so ` +
-      `that their data can be compared (${runbook}).`,
+    text`Voters that are not live may hold data that the others lack: ${labels(absent)}. ${symptom({ kind: 'VotersUncompared' })}`,
   );
 }
 
 function notCompared(comparison: DataComparison): Problem {
   const state = 'The voters may hold different data after an outage, and have not been compared';
   if (comparison.kind !== 'failed') return problem('ViewsDisagree', `${state} yet.`);
-  return problem(comparison.isForbidden ? 'AdminForbidden' : 'ViewsDisagree', `${state}: ${comparison.cause}.`);
+  return problem(
+    comparison.isForbidden ? 'AdminForbidden' : 'ViewsDisagree',
+    text`${state}: ${evidence('the store', comparison.cause)}.`,
+  );
 }
 
 /** Whether to compare the live voters now. A cluster that is seen for the first time is compared too, but need not be. */

@@ -1,27 +1,31 @@
+import { text } from '../../api/advice/text.ts';
 import { labelOf, someOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
-import type { ReadFailure } from '../model/evidence.ts';
-import { knownMembers, labelIn, nameOf, namingAdvice, podOfMember, podOrdinalOf } from '../model/identity.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
+import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
-import type { Facts, PodFacts } from '../model/observation.ts';
+import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { isHibernating } from './hibernation.ts';
-import { describeNotRunning, isSilent, stuckPods, whyNotRunning } from './not-running.ts';
+import { leaderlessVoters } from './leaderless-voters.ts';
+import type { LeaderlessVoters } from './leaderless-voters.ts';
+import { describeNotRunning, stuckPods } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { presumedVoters } from './presumed-voters.ts';
 import type { RaftState } from './raft-state.ts';
-import { quorumOf } from './quorum.ts';
+import { asSentence, listed, quotation } from './quotation.ts';
 
 /** Why the cluster as a whole cannot be relied on. */
 export interface Problem {
   readonly reason: Reason;
-  readonly message: string;
+  readonly message: Explanation;
   /** The loss of quorum is explained by pods that exist and do not run, which is no sign of another history. */
   readonly isOfStoppedPods?: boolean;
 }
 
-export function problem(reason: Reason, message: string): Problem {
+export function problem(reason: Reason, message: Explanation): Problem {
   return { reason, message };
 }
 
@@ -59,34 +63,35 @@ function verifiedProblem(present: LeaderlessVoters): Problem {
   const { voters, quorum, absentVoters, notRunning, responding, withoutLeader, missing, isShown } = present;
   const counts = `${responding.length} of ${voters.length} voters respond`;
   if (responding.length >= quorum)
-    return problem('NoLeader', `${counts}, but they have no leader.${describeNotRunning([...notRunning.values()])}`);
+    return problem(
+      'NoLeader',
+      text`${counts}, but they have no leader.${describeNotRunning([...notRunning.values()])}`,
+    );
   if (isShown || withoutLeader.length > 0)
-    return problem('QuorumLost', `Quorum is lost: ${counts} (quorum: ${quorum}).${describeMissing(present)}`);
+    return problem('QuorumLost', text`Quorum is lost: ${counts} (quorum: ${quorum}).${describeMissing(present)}`);
   const left = `${voters.length - missing.length} of the ${voters.length} last known voters`;
   const able = missing.length === absentVoters.size ? 'have a pod' : 'can vote';
-  return problem('QuorumLost', `Only ${left} ${able}, and quorum requires ${quorum}.${describeMissing(present)}`);
+  return problem('QuorumLost', text`Only ${left} ${able}, and quorum requires ${quorum}.${describeMissing(present)}`);
 }
 
 /** The silent pods are Ready, so they may have a quorum that neither the operator nor the other voters reach. */
 function probableLoss(present: LeaderlessVoters): Problem {
   const { voters, quorum, responding } = present;
   const counts = `${responding.length} of ${voters.length} voters respond (quorum: ${quorum}), with no leader`;
-  return problem('QuorumLost', `Quorum is probably lost: ${counts}.${describeMissing(present)}`);
+  return problem('QuorumLost', text`Quorum is probably lost: ${counts}.${describeMissing(present)}`);
 }
 
 /** ` Not running: a (Unschedulable). Missing: b. Sealed: c.`, without the empty groups. */
-function describeMissing({ configuration, missing, notRunning, sealed, removed }: LeaderlessVoters): string {
+function describeMissing({ configuration, missing, notRunning, sealed, removed }: LeaderlessVoters): Explanation {
   const stuck = new Map([...notRunning].filter(([, { isStuck }]) => isStuck));
   const explained = new Set([...stuck.keys(), ...sealed, ...removed]);
   const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id));
-  return (
-    describeNotRunning([...stuck.values()]) +
-    describeGroups({
-      Missing: labels(missing.filter((id) => !explained.has(id))),
-      Sealed: labels(sealed),
-      'Marked as removed': labels(removed),
-    })
-  );
+  const groups = describeGroups({
+    Missing: labels(missing.filter((id) => !explained.has(id))),
+    Sealed: labels(sealed),
+    'Marked as removed': labels(removed),
+  });
+  return text`${describeNotRunning([...stuck.values()])}${groups}`;
 }
 
 function describeGroups(groups: Readonly<Record<string, readonly string[]>>): string {
@@ -101,10 +106,8 @@ function presumedLoss(evidence: PodEvidence): Diagnosis | undefined {
   const { count, notRunning, uncreated, sealed, lacksQuorum } = presumedVoters(evidence);
   if (!lacksQuorum) return undefined;
   const left = count - notRunning.length - uncreated.length - sealed.length;
-  const pods =
-    describeNotRunning(notRunning) +
-    describeGroups({ 'Not created': [someOf(uncreated)].filter(Boolean), Sealed: sealed });
-  const message = `There is no quorum: at most ${left} of ${count} pods can vote.${pods}`;
+  const groups = describeGroups({ 'Not created': [someOf(uncreated)].filter(Boolean), Sealed: sealed });
+  const message = text`There is no quorum: at most ${left} of ${count} pods can vote.${describeNotRunning(notRunning)}${groups}`;
   return { ...problem('QuorumLost', message), isOfStoppedPods: true, quorumHealthy: 'False' };
 }
 
@@ -115,25 +118,22 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
   if (isHibernating(facts, settings)) return problem('Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
   const [stranger] = raft.misnamed;
   if (stranger && raft.views.length === 0) {
-    const names = raft.misnamed.map(({ pod, view }) => `pod ${pod} reports the ID ${view.name}`);
-    return problem(
-      'IdentityMismatch',
-      `No pod matches spec.members[].memberId: ${names.join(', ')}. ${namingAdvice(stranger.pod, stranger.view.name)}`,
-    );
+    const names = raft.misnamed.map(({ pod, view }) => text`pod ${pod} reports the ID ${quotation(pod, view.name)}`);
+    const mismatch = symptom({ kind: 'NameMismatch', pod: stranger.pod, name: stranger.view.name });
+    return problem('IdentityMismatch', text`No pod matches spec.members[].memberId: ${listed(names)}. ${mismatch}`);
   }
   const unmanaged = unmanagedLeader(facts, settings, raft);
   if (unmanaged !== undefined) {
     return problem(
       'LeaderUnmanaged',
-      `The leader ${labelOf(unmanaged)} runs in no pod of spec.members, so the operator cannot query it. Add its ` +
-        'StatefulSet, or transfer leadership to one of those pods.',
+      text`The leader ${labelOf(unmanaged)} runs in no pod of spec.members, so the operator cannot query it. ${symptom({ kind: 'LeaderOutside' })}`,
     );
   }
   const outOfReach = whyOutOfReach(facts, settings, raft);
   if (outOfReach !== undefined) return problem('Unmanaged', outOfReach);
   const stuck = stuckPods({ facts, settings, raft });
   const { reason, message } = firstReadFailure(raft, stuck) ?? noResponse(facts, raft);
-  return problem(reason, message + describeNotRunning(stuck));
+  return problem(reason, text`${message}${describeNotRunning(stuck)}`);
 }
 
 /** A missing StatefulSet is reported before one that is being deleted, because that state lasts. */
@@ -145,7 +145,7 @@ function missingSets(facts: Facts, { statefulSets, namespace }: Settings): Probl
   if (absent.length > 0) {
     return problem(
       'TargetMissing',
-      `${named(absent)} does not exist in namespace ${namespace}. Create it, or correct spec.members[].statefulSet.`,
+      text`${named(absent)} does not exist in namespace ${namespace}. ${symptom({ kind: 'StatefulSetMissing' })}`,
     );
   }
   return deleted.length > 0 ? problem('TargetMissing', `${named(deleted)} is being deleted.`) : undefined;
@@ -185,8 +185,8 @@ function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): 
       ? []
       : [
           result.kind === 'failed'
-            ? { pod, kind: result.failure, text: result.message }
-            : { pod, kind: result.kind, text: `not clustered: ${result.message}` },
+            ? { pod, kind: result.failure, words: quotation(pod, result.message) }
+            : { pod, kind: result.kind, words: text`not clustered: ${quotation(pod, result.message)}` },
         ],
   );
   for (const [kind, reason] of reasons) {
@@ -194,22 +194,18 @@ function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): 
     if (!first) continue;
     // Each sealed pod needs its own action.
     if (kind === 'sealed')
-      return problem(reason, `${[first, ...others].map(({ pod }) => pod).join(', ')}: ${sentence(first.text)}`);
+      return problem(reason, text`${[first, ...others].map(({ pod }) => pod).join(', ')}: ${asSentence(first.words)}`);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
-    return problem(reason, `${first.pod}${more}: ${sentence(first.text)}`);
+    return problem(reason, text`${first.pod}${more}: ${asSentence(first.words)}`);
   }
   return undefined;
 }
 
-/** Ends a driver's or node's message with a full stop, so that more text can follow. */
-function sentence(text: string): string {
-  return /[.?!]$/.test(text) ? text : `${text}.`;
-}
-
 function noResponse(facts: Facts, { views, leader, misnamed: [renamed] }: RaftState): Problem {
   if (leader && renamed) {
-    const cause = `Pod ${renamed.pod} reports the ID ${renamed.view.name}, which does not match spec.members[].memberId.`;
-    return problem('IdentityMismatch', `${cause} If a new pod template renamed it, revert that.`);
+    const { pod, view } = renamed;
+    const cause = text`Pod ${pod} reports the ID ${quotation(pod, view.name)}, which does not match spec.members[].memberId.`;
+    return problem('IdentityMismatch', text`${cause} ${symptom({ kind: 'VoterRenamed', pod })}`);
   }
   if (leader) return problem('AdminUnreachable', 'The other voters do not respond.');
   if (views.some(({ view }) => view.leaderId !== null)) {
@@ -222,77 +218,4 @@ function noResponse(facts: Facts, { views, leader, misnamed: [renamed] }: RaftSt
     'AdminUnreachable',
     exist ? 'No pod of the cluster can be queried yet.' : 'No pod of the cluster exists.',
   );
-}
-
-/** What is known of each voter, by ID, while there is no leader. No action rests on this alone. */
-export interface LeaderlessVoters extends Pick<RaftState, 'configuration' | 'voters' | 'quorum' | 'absentVoters'> {
-  /** A member shows the configuration. Otherwise the voters are the last known ones. */
-  readonly isShown: boolean;
-  readonly notRunning: ReadonlyMap<string, NotRunning>;
-  /** The pods that run according to Kubernetes, but do not respond. */
-  readonly silent: ReadonlyMap<string, PodFacts>;
-  readonly sealed: readonly string[];
-  readonly removed: readonly string[];
-  readonly responding: readonly string[];
-  /** Responding voters that report that they have no leader. */
-  readonly withoutLeader: readonly string[];
-  /** The voters that would have to come back. */
-  readonly missing: readonly string[];
-}
-
-export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftState): LeaderlessVoters {
-  const isShown = raft.voters.length > 0;
-  const { configuration, voters, quorum, absentVoters } = isShown ? raft : lastKnownVoters(facts, settings);
-  // Such a pod cannot name its member, so it stands for the voter with its name.
-  const reporting = (failure: ReadFailure) =>
-    configuration.flatMap(({ id, name }) => {
-      const pod = podOfMember(name, settings);
-      const result = pod === undefined ? undefined : raft.newest.get(pod)?.result;
-      return voters.includes(id) && result?.kind === 'failed' && result.failure === failure ? id : [];
-    });
-  const [sealed, removed, cutOff] = [reporting('sealed'), reporting('removed'), reporting('leaderless')];
-  const views = raft.views.map(({ view }) => view).filter(({ memberId }) => voters.includes(memberId));
-  const responding = [...views.map(({ memberId }) => memberId), ...cutOff];
-  const noLeader = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
-  const withoutLeader = [...noLeader, ...cutOff];
-  const pods = configuration.flatMap(({ id, name }) => {
-    const pod = facts.pods.get(podOfMember(name, settings) ?? '');
-    return voters.includes(id) && typeof pod === 'object' ? [[id, pod] as const] : [];
-  });
-  const notRunning = new Map(
-    pods.flatMap(([id, { name }]) => {
-      const why = whyNotRunning(name, { facts, settings, raft });
-      return why ? [[id, why] as const] : [];
-    }),
-  );
-  const silent = new Map(pods.filter(([id, { name }]) => !notRunning.has(id) && isSilent(name, raft)));
-  // If no node reports on the cluster, silence may only mean that the operator cannot reach the pods.
-  const missing =
-    isShown || cutOff.length > 0
-      ? voters.filter((id) => !responding.includes(id))
-      : [...absentVoters, ...notRunning.keys(), ...sealed, ...removed];
-  const known = { configuration, voters, quorum, absentVoters, isShown };
-  return { ...known, notRunning, silent, sealed, removed, responding, withoutLeader, missing };
-}
-
-/**
- * The voters of the last status, for when no member shows a configuration. An etcd member that restarts without quorum does
- * not respond at all. They may be outdated, so no action rests on them alone.
- */
-export function lastKnownVoters(
-  facts: Facts,
-  settings: Settings,
-): Pick<RaftState, 'configuration' | 'voters' | 'quorum' | 'absentVoters'> {
-  const configuration = knownMembers(facts, []);
-  const voters = configuration.filter(({ suffrage }) => suffrage === 'Voter');
-  const gone = voters.filter(({ name }) => {
-    const pod = podOfMember(name, settings);
-    return pod !== undefined && facts.pods.get(pod) === 'absent';
-  });
-  return {
-    configuration,
-    voters: voters.map(({ id }) => id),
-    quorum: quorumOf(voters.length),
-    absentVoters: new Set(gone.map(({ id }) => id)),
-  };
 }

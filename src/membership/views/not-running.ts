@@ -1,5 +1,7 @@
-import { sh } from '../../api/shell.ts';
+import { detail, text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
+import type { ReadFailure } from '../model/evidence.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { desiredPodsOf } from '../model/observation.ts';
 import type { Facts, PodFacts } from '../model/observation.ts';
 import { crashLoop, nodeLost } from '../model/pod-problem.ts';
@@ -50,6 +52,13 @@ export function isSilent(pod: string, { newest }: PodEvidence['raft']): boolean 
   return result.failure === 'unreachable' || result.failure === 'timeout';
 }
 
+/** A poll does not wait long for a pod that hangs, so a missing response counts as a timeout. */
+export function failureOf(pod: string, { raft }: Pick<PodEvidence, 'raft'>): ReadFailure | undefined {
+  const result = raft.newest.get(pod)?.result;
+  if (result === undefined) return 'timeout';
+  return result.kind === 'failed' ? result.failure : undefined;
+}
+
 export function desiredPods({ facts, settings }: Omit<PodEvidence, 'raft'>): readonly string[] {
   return settings.statefulSets.flatMap(({ set: name }) => {
     const set = facts.sets.get(name);
@@ -65,17 +74,10 @@ export function stuckPods(evidence: PodEvidence): readonly NotRunning[] {
 }
 
 /** ` Not running: a (Unschedulable), b (CrashLoopBackOff).` Leaves out pods that are only starting or stopping. */
-export function describeNotRunning(pods: readonly NotRunning[]): string {
+export function describeNotRunning(pods: readonly NotRunning[]): Explanation {
   const each = pods
     .filter(({ isStuck }) => isStuck)
     .map(({ pod, reason }) => `${pod} (${reason})`)
     .toSorted();
-  return each.length > 0 ? ` Not running: ${someOf(each)}.` : '';
-}
-
-/** The command that shows why the pod does not run. */
-export function detailsCommand({ pod, reason }: Pick<NotRunning, 'pod' | 'reason'>, { namespace }: Settings): string {
-  return reason === crashLoop
-    ? sh`kubectl logs -n ${namespace} ${pod} --previous`
-    : sh`kubectl describe pod ${pod} -n ${namespace}`;
+  return each.length > 0 ? text`${detail(` Not running: ${someOf(each)}.`)}` : '';
 }

@@ -21,8 +21,8 @@ export function recheckWith(readDigests: ReadDigests): NonNullable<StoreDriver['
 /** The driver's own digest, or else every part of the view that stays the same in a healthy cluster. */
 export function digestOf(view: View): string {
   if (view.digest !== undefined) return view.digest;
-  const { memberId, clusterName, version, alarm, role, leaderId, confirmed, forwarded } = view;
-  const node = [memberId, clusterName, version, alarm, role, leaderId, confirmed, forwarded];
+  const { memberId, clusterName, version, alarms, role, leaderId, confirmed, forwarded } = view;
+  const node = [memberId, clusterName, version, alarms, role, leaderId, confirmed, forwarded];
   // Names are left out, because the controller may have replaced them. They follow from the ID and the address.
   const members = view.configuration.map(({ id, suffrage, address }) => [id, suffrage, address]);
   const records = [[...view.records.keys()].toSorted(), [...(view.mayHoldUnpublished ?? [])]];

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 
-import { sh } from '../../api/shell.ts';
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
 import { ShortOfCpu } from '../../ports/http.ts';
@@ -114,15 +113,12 @@ function changeRequest(node: AdminNode, call: Call): HttpRequest {
   return toRequest(node, { ...call, deadline: node.timeout }, node.session ? node.session.token : node.token);
 }
 
-/** The etcd commands and settings that status messages name. */
+/** The client and the settings that status messages name. */
 export const advice = {
-  removeCommand: (id) => sh`etcdctl member remove ${id}`,
+  client: 'etcdctl',
   joining: {
     joinSetting: '--initial-cluster-state=existing',
     peersSetting: '--initial-cluster',
-    // A learner does not count towards quorum while its pod is still starting.
-    add: (name, peerUrl) => sh`etcdctl member add ${name} --learner --peer-urls=${peerUrl}`,
-    promote: (id) => sh`etcdctl member promote ${id}`,
   },
 } satisfies Partial<StoreTraits>;
 

@@ -145,7 +145,7 @@ function toView({ status, members, isConfirmed }: ViewInput): View {
     name: configuration.find(({ id }) => id === header.member_id)?.name ?? '',
     clusterName: header.cluster_id,
     version: version.slice(0, 64),
-    ...(errors.length > 0 && describeAlarms(errors)),
+    ...(errors.length > 0 && alarmsIn(errors)),
     // etcd does not distinguish a candidate from a follower without a leader.
     role: leader === header.member_id ? 'Leader' : 'Follower',
     leaderId: leader,
@@ -252,26 +252,14 @@ const samplePattern = /^[a-zA-Z_:][\w:]*(?:\{.*\})? [-+]?\d\S*$/m;
 const activePeersPattern = /^etcd_network_active_peers\{Local="([0-9a-f]{1,16})",Remote="([0-9a-f]{1,16})"\} (\S+)$/gm;
 const receivedBytesPattern = /^etcd_network_peer_received_bytes_total\{From="([0-9a-f]{1,16})"\} (\S{1,32})$/gm;
 
-const disarm = 'then run `etcdctl alarm disarm`.';
-
-const consequences: Readonly<Record<string, string>> = {
-  NOSPACE:
-    ' and rejects writes. Compact and defragment, or raise --quota-backend-bytes (if the pods are not Ready, with a ' +
-    `readiness probe on /health?exclude=NOSPACE in the same change), ${disarm}`,
-  CORRUPT: ' and rejects reads and writes. Replace the corrupt member or restore a snapshot, then disarm the alarm.',
-};
-
 /** The alarms among the errors of a status response. They are replicated, so every member reports the same ones. */
-export function describeAlarms(errors: readonly string[]): Pick<View, 'alarm' | 'damaged'> {
-  const alarms = errors.flatMap((error) => {
+export function alarmsIn(errors: readonly string[]): Pick<View, 'alarms'> {
+  const raised = errors.flatMap((error) => {
     const [, member, name] = /^(?:memberID:\s*(\d{1,20})\s+)?alarm:\s*([A-Z\d_]{1,32})\s*$/.exec(error) ?? [];
     return name === undefined ? [] : [{ name, members: member === undefined ? [] : [BigInt(member).toString(16)] }];
   });
-  const sentences = [...Map.groupBy(alarms, ({ name }) => name)].map(([name, raised]) => {
-    const members = raised.flatMap((each) => each.members).toSorted();
-    const where = members.length > 0 ? ` on member ${members.join(', ')}` : '';
-    return `etcd raised the ${name} alarm${where}${consequences[name] ?? `. Fix its cause, ${disarm}`}`;
-  });
-  const damaged = alarms.flatMap(({ name, members }) => (name === 'CORRUPT' ? members : []));
-  return sentences.length > 0 ? { alarm: sentences.toSorted().join(' '), ...(damaged.length > 0 && { damaged }) } : {};
+  const alarms = [...Map.groupBy(raised, ({ name }) => name)]
+    .map(([name, each]) => ({ name, members: each.flatMap(({ members }) => members).toSorted() }))
+    .toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
+  return alarms.length > 0 ? { alarms } : {};
 }

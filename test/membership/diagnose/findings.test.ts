@@ -38,7 +38,9 @@ test('a store that cannot be read has an unknown quorum', () => {
 });
 
 test('an alarm comes before a member that is down', () => {
-  const found = findingsAfter((world) => stop(world, 'arc-1').responds('arc-0', { alarm: 'The quota is reached.' }));
+  const found = findingsAfter((world) =>
+    stop(world, 'arc-1').responds('arc-0', { alarms: [{ name: 'NOSPACE', members: [] }] }),
+  );
   expect([found[0], found.at(-1)]).toEqual(['StoreAlarm', 'Member arc-1']);
 });
 

@@ -59,7 +59,7 @@ test('a learner whose pod crash-looped until it was added is not advised to be r
   const row = rowOf(world.hangs('etcd-2').pod('etcd-2', { crashLooping: true }));
   expect(row).toMatchObject({
     reason: 'InRange',
-    message: expect.stringMatching(/restarted repeatedly\. Check its log\.$/),
+    message: expect.stringMatching(/restarted repeatedly\. Check its log: `kubectl logs -n db etcd-2 --previous`\.$/),
   });
 });
 

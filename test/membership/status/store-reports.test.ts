@@ -35,8 +35,8 @@ describe('the version of the store', () => {
 
 test('an alarm of the store makes the cluster Stalled and not Ready, until it is disarmed', () => {
   const world = cluster().set('arc').voters(3);
-  const alarm = 'The store is full.';
-  world.responds('arc-0', { alarm }).reconcile();
+  const alarm = expect.stringMatching(/^etcd raised the NOSPACE alarm and rejects writes\. .*disarm`\.$/);
+  world.responds('arc-0', { alarms: [{ name: 'NOSPACE', members: [] }] }).reconcile();
   expect(conditionOf(world, 'Ready')).toMatchObject({ status: 'False', reason: 'StoreAlarm', message: alarm });
   expect(conditionOf(world, 'Stalled')).toMatchObject({ status: 'True', reason: 'StoreAlarm', message: alarm });
   expect(conditionOf(world, 'QuorumHealthy')).toMatchObject({ status: 'True' });
@@ -46,11 +46,11 @@ test('an alarm of the store makes the cluster Stalled and not Ready, until it is
 
 test('an alarm comes before a missing member, and names the replacement of a corrupt one', () => {
   const world = cluster().set('arc', { replicas: 4 }).voters(3).responds('arc-3', {});
-  world.responds('arc-0', { alarm: 'Corrupt.', damaged: ['elsewhere', world.id('arc-1')] }).reconcile();
+  world.responds('arc-0', { alarms: [{ name: 'CORRUPT', members: ['elsewhere', world.id('arc-1')] }] }).reconcile();
   expect(conditionOf(world, 'MembersInSync')?.reason).toBe('MemberMissing');
   expect(conditionOf(world, 'Ready')).toMatchObject({
     reason: 'StoreAlarm',
-    message: expect.stringMatching(/^Corrupt\. .*`kubectl raft status arc -n db --replace arc-1`/),
+    message: expect.stringMatching(/^etcd raised the CORRUPT alarm .*`kubectl raft status arc -n db --replace arc-1`/),
   });
 });
 

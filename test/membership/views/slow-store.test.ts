@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 
+import { partsOf } from '../../../src/api/advice/text.ts';
 import { slowStore } from '../../../src/membership/views/cluster-state.ts';
+import type { Problem } from '../../../src/membership/views/no-leader.ts';
 import { settled } from '../checks/row.ts';
 import type { Cluster } from '../cluster.ts';
 
@@ -10,6 +12,10 @@ function respondingIn(duration: number, world: Cluster = settled()): Cluster {
   const followers = new Set(world.readings().flatMap(({ pod }) => (pod === 'arc-0' ? [] : pod)));
   world.poll = () => [read('arc-0', 0), ...[...followers].map((pod) => read(pod, 1)), read('arc-0', 2)];
   return world;
+}
+
+function wordsOf(problem: Problem | undefined) {
+  return partsOf(problem?.message ?? '')[0];
 }
 
 function conditionOf(world: Cluster, type: string) {
@@ -53,7 +59,7 @@ test('a pod that does not respond is not slow', () => {
 test('responses that are too old by the time they are evaluated are reported as slow', () => {
   const last = settled().reading('arc-0', 0, 1700);
   expect(slowStore({ readings: [last] }, last.respondedAt + 290)).toBeUndefined();
-  expect(slowStore({ readings: [last] }, last.respondedAt + 400)?.message).toContain('its members took 2.1s');
+  expect(wordsOf(slowStore({ readings: [last] }, last.respondedAt + 400))).toContain('its members took 2.1s');
 });
 
 test('the wait for a pod that hangs is not added to the time of those that respond', () => {
@@ -69,7 +75,7 @@ test('a slow read of the shard placement is named', () => {
     readings: [world.reading('arc-0', 0, 300), last],
     placement: { kind: 'known', shards: new Map() },
   } as const;
-  expect(slowStore(facts, last.respondedAt + 1400)?.message).toContain(
+  expect(wordsOf(slowStore(facts, last.respondedAt + 1400))).toContain(
     'took 2.1s, and the shard placement alone took 1.4s',
   );
 });
@@ -89,5 +95,5 @@ test.each([
     reason: 'AdminUnreachable',
     message: expect.stringMatching(/^Reading the store took over 2s while the operator was short of CPU\./),
   });
-  expect(slowStore(factsWith(!duringRead, !duringPlacement), now)?.message).toContain('The store is too slow');
+  expect(wordsOf(slowStore(factsWith(!duringRead, !duringPlacement), now))).toContain('The store is too slow');
 });

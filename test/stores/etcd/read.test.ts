@@ -70,7 +70,7 @@ describe('a view', () => {
 
   test('has the alarms of the status', async () =>
     expect(await read(follower({ status: { errors: ['memberID:1 alarm:NOSPACE '] } }))).toMatchObject({
-      view: { alarm: expect.stringContaining('NOSPACE') },
+      view: { alarms: [{ name: 'NOSPACE', members: ['1'] }] },
     }));
 
   test('of a leader names itself', async () =>

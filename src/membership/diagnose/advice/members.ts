@@ -1,14 +1,21 @@
 import { diagnosed } from '../../../api/advice/message.ts';
-import { step } from '../../../api/advice/step.ts';
 import { text } from '../../../api/advice/text.ts';
-import { crashLoop } from '../../model/pod-problem.ts';
 import type { MemberSymptom } from '../../model/symptoms/members.ts';
+import { crashesOutsideAdvice, removedWhileRunningAdvice } from '../pods/non-member.ts';
+import { detailsStep } from '../pods/not-running.ts';
+import { quorumLostAdvice } from '../pods/quorum.ts';
+import { rejoinAdvice, templateAdvice } from '../pods/rejoin.ts';
+import { replaceStep } from '../pods/repair.ts';
 import type { AdviceTable } from './table.ts';
 
 export const memberSymptomAdvice: AdviceTable<MemberSymptom> = {
-  PodNotRunning: ({ pod, reason }, { context: { settings } }) => {
-    const kind = reason === crashLoop ? 'ShowPreviousLog' : 'DescribePod';
-    const details = step({ kind, namespace: settings.namespace, pods: [pod] }, { lead: 'Check' });
-    return text`${diagnosed('PodNotRunning', [pod])}${details}`;
-  },
+  QuorumLost: (_, cluster) => quorumLostAdvice(cluster),
+  PodNotRunning: (found, { context }) =>
+    text`${diagnosed('PodNotRunning', [found.pod])}${detailsStep(found, 'Check', context)}`,
+  CannotRejoin: ({ rejoining }, cluster) => rejoinAdvice(rejoining, cluster),
+  CrashesOutside: ({ pod, rejoining }, cluster) => crashesOutsideAdvice(pod, rejoining, cluster),
+  RemovedWhileRunning: removedWhileRunningAdvice,
+  RemovedForGood: ({ pod, isReported }, { context }) =>
+    text`${replaceStep(pod, isReported ? { purpose: 'To let the pod join again' } : { condition: 'If its member was removed' }, context)}`,
+  TemplateCannotJoin: templateAdvice,
 };

@@ -1,3 +1,4 @@
+import type { Message } from '../../../api/advice/message.ts';
 import { ranked } from '../../../api/advice/ranking.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import { describeCertificate, dueCertificates } from '../../../api/certificates.ts';
@@ -8,12 +9,11 @@ import { isTested } from '../../../api/stores.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
-import { outsideAdvice } from '../../assess/outside-advice.ts';
-import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../../assess/quorum-advice.ts';
 import { viewLabel } from '../../model/identity.ts';
-import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
+import { outsideAdvice } from '../pods/outside.ts';
+import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../pods/quorum.ts';
 import type { Reported, Results } from './results.ts';
 import { blockedDeparture, membershipFault } from './members-sync.ts';
 import { whyRemovalsAreUnsupported } from './progress.ts';
@@ -120,7 +120,8 @@ function missingVoters({ context, assessments }: Results): readonly Assessment[]
 }
 
 /** True if a quorum of live voters follows a leader. */
-export function quorumHealth({ context, assessments }: Results): Reported {
+export function quorumHealth(results: Results): Reported {
+  const { context, assessments } = results;
   const { raft, state } = context;
   if (state.leader) {
     const { liveVoters, voters, quorum } = raft;
@@ -132,18 +133,18 @@ export function quorumHealth({ context, assessments }: Results): Reported {
     };
   }
   const { reason, message } = state.problem;
-  return { status: state.quorumHealthy, reason, message: `${message}${adviceOn(reason, context)}` };
+  return { status: state.quorumHealthy, reason, message: sentences(message, adviceOn(reason, results)) };
 }
 
 /** The remedy, if the problem's own message has none. */
-function adviceOn(reason: Reason, context: Context): string {
+function adviceOn(reason: Reason, results: Results): Message | undefined {
+  const { context } = results;
   const { facts, settings, raft } = context;
-  if (reason === 'QuorumLost') return ` ${quorumLostAdvice(context)}`;
-  if (reason === 'Unmanaged') return ` ${outsideAdvice(context)}`;
-  if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return ` ${lockoutAdvice(facts, settings)}`;
+  if (reason === 'QuorumLost') return quorumLostAdvice(results);
+  if (reason === 'Unmanaged') return outsideAdvice(context);
+  if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return lockoutAdvice(facts, settings);
   const loss = raft.claims.highest ? undefined : dataLossAdvice(facts, settings, raft);
-  const advice = loss ?? (reason === 'AdminUnreachable' ? podAdvice(context) : undefined);
-  return advice === undefined ? '' : ` ${advice}`;
+  return loss ?? (reason === 'AdminUnreachable' ? podAdvice(context) : undefined);
 }
 
 /** True if every StatefulSet whose highest ordinal is not protected can lose one pod. */

@@ -1,4 +1,4 @@
-import type { Draft } from '../explain.ts';
+import { render } from '../../../api/advice/message.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import { labelOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
@@ -7,6 +7,8 @@ import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { isDesired } from '../../model/observation.ts';
 import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { isHibernating } from '../../views/hibernation.ts';
+import { explain } from '../explain.ts';
+import type { Draft } from '../explain.ts';
 import type { Reported, Results } from './results.ts';
 import { rejoining } from './progress.ts';
 
@@ -22,7 +24,8 @@ export function membersSync(results: Results): Reported {
 }
 
 /** What keeps the cluster from being Ready. A member that only waits for its pod to stop or for the delay does not. */
-export function membershipFault({ context, assessments, absentees }: Results): Reported | undefined {
+export function membershipFault(results: Results): Reported | undefined {
+  const { context, assessments, absentees } = results;
   const { state, removalProgress } = context;
   if (!state.leader) return { status: 'Unknown', ...state.problem };
   const isPlanned = removalProgress.kind === 'inFlight' && removalProgress.record.planned === true;
@@ -37,10 +40,12 @@ export function membershipFault({ context, assessments, absentees }: Results): R
     };
   }
   const strays = absentees.filter(({ isMissing }) => isMissing);
-  const causes = [...Map.groupBy(strays, ({ message }) => message)].map(
-    ([message, alike]) => `${alike.map(({ pod }) => pod).join(', ')}: ${message}`,
+  // Pods about which the same would be said share one sentence.
+  const causes = [...Map.groupBy(strays, ({ message }) => render(explain(message, results))).values()].map(
+    (alike) =>
+      text`${alike.map(({ pod }) => pod).join(', ')}: ${sentences(...alike.slice(0, 1).map(({ message }) => message))}`,
   );
-  if (causes.length > 0) return { status: 'False', reason: 'MemberMissing', message: causes.join(' ') };
+  if (causes.length > 0) return { status: 'False', reason: 'MemberMissing', message: sentences(...causes) };
   const wait = rejoining(absentees);
   return wait && { ...wait, status: 'False' };
 }

@@ -1,13 +1,13 @@
 import type { Draft } from '../explain.ts';
 import { text } from '../../../api/advice/text.ts';
 import { describePending, harmfulRequest } from '../../assess/late-removal.ts';
-import { lockoutAdvice } from '../../assess/quorum-advice.ts';
 import { conflictIn, describeMisnamed } from '../../checks/identity-checks.ts';
 import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { cannotRemoveMessages } from '../../checks/store-checks.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
+import { lockoutAdvice } from '../pods/quorum.ts';
 import type { Reported, Results } from './results.ts';
 import { storeAlarm } from './store-alarm.ts';
 import { isDesired } from '../../model/observation.ts';
@@ -53,7 +53,7 @@ export function stall(context: Context): Reported | undefined {
   if (facts.mayRemove === 'forbidden' && reportedUnsupportedIn(context.raft) === undefined) {
     return stalled(
       'AdminForbidden',
-      `${cannotRemoveMessages.forbidden(traits, settings.store)} ${lockoutAdvice(facts, settings)}`,
+      text`${cannotRemoveMessages.forbidden(traits, settings.store)} ${lockoutAdvice(facts, settings)}`,
     );
   }
   const misnamed = misnamedSet(context) ?? renamedVoter(context);
@@ -86,7 +86,7 @@ function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: 
 }
 
 /** A leader with the expected ID cannot be verified, because a pod that may follow it has another. */
-function renamedVoter({ raft, state: { problem } }: Context): string | undefined {
+function renamedVoter({ raft, state: { problem } }: Context): Draft | undefined {
   return raft.leader && problem?.reason === 'IdentityMismatch' ? problem.message : undefined;
 }
 

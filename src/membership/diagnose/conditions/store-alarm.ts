@@ -1,27 +1,38 @@
+import type { Message } from '../../../api/advice/message.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import { describeReplicaProblems, refusesWrites } from '../../../api/replica-problems.ts';
-import { replaceAdvice } from '../../assess/repair-advice.ts';
 import { nameOf, podOfMember } from '../../model/identity.ts';
 import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
+import { quotation } from '../../views/quotation.ts';
+import type { Draft } from '../explain.ts';
+import { alarmAdvice } from '../pods/alarms.ts';
+import { replaceStep } from '../pods/repair.ts';
 
 /** Why the store refuses its clients for another cause than a lost quorum, and the remedy. */
-export function storeAlarm(context: Context): string | undefined {
+export function storeAlarm(context: Context): Draft | undefined {
   return raisedAlarm(context) ?? failingRequests(context) ?? unavailableReplicas(context);
 }
 
 /** Alarms are replicated, so a leader shows them all, even one that is not trusted yet. */
-function raisedAlarm(context: Context): string | undefined {
+function raisedAlarm(context: Context): Message | undefined {
   const { raft, settings } = context;
-  const { alarm, damaged = [] } = raft.leader?.view ?? {};
+  const alarms = raft.leader?.view.alarms;
+  if (!alarms) return undefined;
+  const damaged = alarms.flatMap(({ name, members }) => (name === 'CORRUPT' ? members : []));
   const [pod] = damaged.flatMap((id) => podOfMember(nameOf(id, raft.configuration), settings) ?? []);
-  return pod === undefined ? alarm : `${alarm} ${replaceAdvice(`For pod ${pod}`, pod, context)}`;
+  return sentences(
+    alarmAdvice(alarms, settings, pod !== undefined),
+    pod && replaceStep(pod, { purpose: `For pod ${pod}` }, context),
+  );
 }
 
 /** Beside a verified leader, such a node is only a voter that is not live. */
-function failingRequests({ state, raft }: Context): string | undefined {
+function failingRequests({ state, raft }: Context): Draft | undefined {
   if (state.leader) return undefined;
   for (const { pod, result } of raft.newest.values())
-    if (result.kind === 'failed' && result.failsClients) return `${pod} fails every request: ${result.message}.`;
+    if (result.kind === 'failed' && result.failsClients)
+      return text`${pod} fails every request: ${quotation(pod, result.message)}.`;
   return undefined;
 }
 

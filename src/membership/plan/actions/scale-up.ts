@@ -1,6 +1,6 @@
 import { sh } from '../../../api/shell.ts';
 import { overrideFor } from '../../assess/deletion-guard.ts';
-import { memberNameOf, templateProblem, unknownStartup } from '../../assess/rejoin-advice.ts';
+import { memberNameOf, templateProblem, unknownStartup } from '../../assess/rejoining.ts';
 import { ageOf, lastRemovalIn, oldDataGuide } from '../../assess/storage.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';

@@ -1,3 +1,5 @@
+import { commandLine } from '../../../../api/advice/command.ts';
+import { plainShell } from '../../../../api/advice/commands/builder.ts';
 import { sh } from '../../../../api/shell.ts';
 import { labelOf } from '../../../../api/text.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
@@ -67,6 +69,6 @@ function learnerRefusal(
   if (!joining || !learner || operator?.isChanging === true) return undefined;
   return (
     `The store cannot spare a voter: ${labelOf(learner.target)} is a learner, and would raise the quorum if it were promoted ` +
-    `while a pod is down. Remove it, or promote it first: \`${joining.promote(learner.target.id)}\`.`
+    `while a pod is down. Remove it, or promote it first: \`${commandLine({ kind: 'PromoteEtcdLearner', member: learner.target.id }, plainShell)}\`.`
   );
 }

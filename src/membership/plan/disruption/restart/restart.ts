@@ -1,3 +1,4 @@
+import { partsOf } from '../../../../api/advice/text.ts';
 import { sh } from '../../../../api/shell.ts';
 import type { ClusterAssessment } from '../../../assess/assess.ts';
 import { describeImpaired, describeLagging } from '../../../assess/impaired-voters.ts';
@@ -232,7 +233,8 @@ function whyUnverified(guarded: GuardContext): string {
   const [pod] = state.committed ? unverifiedPods(guarded) : [];
   if (pod !== undefined) return `Pod ${pod} is running but not live, and another voter is impaired too.`;
   const cause = (state.problem ?? state.disagreement)?.message ?? 'The leader may belong to a stray cluster.';
-  return `No quorum is verified. ${cause}`;
+  const words = partsOf(cause).map((part) => (typeof part === 'string' ? part : 'text' in part ? part.text : ''));
+  return `No quorum is verified. ${words.join('')}`;
 }
 
 /** A rollout advises a revert here, but most restarts change no template. */

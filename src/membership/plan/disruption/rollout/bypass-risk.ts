@@ -4,7 +4,7 @@ import { counted } from '../../../../api/text.ts';
 import { firstFailure } from '../../../model/check.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
-import { lastKnownVoters } from '../../../views/no-leader.ts';
+import { lastKnownVoters } from '../../../views/leaderless-voters.ts';
 import { isReady, runningPods, votingSets } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';

@@ -1,0 +1,16 @@
+import { sh } from '../../shell.ts';
+import { stored } from './builder.ts';
+import { named } from './names.ts';
+
+/** Steps that a user takes with etcd's own client. */
+export const etcdCommands = {
+  RemoveEtcdMember: stored('MayLoseQuorum', named('member'), ({ member }) => sh`etcdctl member remove ${member}`),
+  // A learner does not count towards quorum while its pod is still starting.
+  AddEtcdLearner: stored(
+    'Changes',
+    named('member', 'values'),
+    ({ member, values: peerUrls }) => sh`etcdctl member add ${member} --learner --peer-urls=${peerUrls.join(',')}`,
+  ),
+  PromoteEtcdLearner: stored('Changes', named('member'), ({ member }) => sh`etcdctl member promote ${member}`),
+  DisarmEtcdAlarms: stored('Changes', named('namespace'), () => 'etcdctl alarm disarm'),
+} as const;

@@ -1,0 +1,42 @@
+import type { Message } from '../../../api/advice/message.ts';
+import { step } from '../../../api/advice/step.ts';
+import type { Wording } from '../../../api/advice/step.ts';
+import { text } from '../../../api/advice/text.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import { namingAdvice } from '../../model/identity.ts';
+import type { ProblemSymptom } from '../../model/symptoms/problems.ts';
+import { setNameOf } from '../pods/repair.ts';
+import type { AdviceTable } from './table.ts';
+
+const runbook = 'docs/runbooks/split-brain.md';
+
+export const problemAdvice: AdviceTable<ProblemSymptom> = {
+  StatefulSetMissing: described('EditMemberSets', { lead: 'Create it, or correct spec.members[].statefulSet' }),
+  LeaderOutside: described('EditMemberSets', {
+    lead: 'Add its StatefulSet, or transfer leadership to one of those pods',
+  }),
+  NameMismatch: ({ pod, name }, cluster) =>
+    described('EditMemberSets', { lead: namingAdvice(pod, name), tail: '' })(undefined, cluster),
+  VoterRenamed: ({ pod }) =>
+    text`${step({ kind: 'RevertTemplate', statefulSet: setNameOf(pod) }, { condition: 'If a new pod template renamed it', lead: 'revert that' })}`,
+  TwoClusters: described('CompareData', {
+    lead: `Find out which cluster has your data before you stop the pods of the other (${runbook})`,
+    tail: '. No member is removed until then.',
+  }),
+  DataDiffers: described('CompareData', {
+    lead: `Do not delete any PVC: either side may hold the only copy (${runbook})`,
+  }),
+  VotersUncompared: described('BringBackPods', {
+    lead: `Keep their PVCs, and start them so that their data can be compared (${runbook})`,
+  }),
+  StoreSlow: described('CheckLatency', {
+    lead: 'Check the load on the store, the network latency, and whether the operator is CPU-throttled',
+  }),
+};
+
+function described(
+  kind: 'EditMemberSets' | 'CompareData' | 'BringBackPods' | 'CheckLatency',
+  wording: Wording,
+): (symptom: unknown, cluster: ClusterAssessment) => Message {
+  return (_, { context }) => text`${step({ kind, namespace: context.settings.namespace }, wording)}`;
+}

@@ -1,0 +1,37 @@
+import type { Message } from '../../../api/advice/message.ts';
+import { step } from '../../../api/advice/step.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import { crashLoop } from '../../model/pod-problem.ts';
+import type { Rejoining } from '../../model/symptoms/members.ts';
+import { detailsStep } from './not-running.ts';
+import { rejoinAdvice } from './rejoin.ts';
+import { deletePodsStep, replaceStep } from './repair.ts';
+
+/** For a desired pod that crash-loops and is not a member. */
+export function crashesOutsideAdvice(
+  pod: string,
+  rejoining: Rejoining | undefined,
+  cluster: ClusterAssessment,
+): Message {
+  const { context } = cluster;
+  const log = detailsStep({ pod, reason: crashLoop }, 'Check', context);
+  if (!rejoining) return text`${log}`;
+  const replace = replaceStep(pod, { condition: 'If its log says that it was removed' }, context);
+  return sentences(replace, log, rejoinAdvice(rejoining, cluster));
+}
+
+/** A member that was removed while it ran tries to join only when it starts. */
+export function removedWhileRunningAdvice(
+  { pod, isReported }: { readonly pod: string; readonly isReported: boolean },
+  cluster: ClusterAssessment,
+): Message {
+  const wording = isReported
+    ? { lead: 'To let it join again, run' }
+    : { condition: 'If its member was removed', lead: 'run' };
+  const backUp = step(
+    { kind: 'BackUpVolume', pods: [pod] },
+    { lead: 'The pod joins again only when it restarts, which may lose its data. Back that up first' },
+  );
+  return text`${deletePodsStep([pod], wording, cluster) ?? backUp}`;
+}

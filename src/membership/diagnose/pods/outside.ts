@@ -1,0 +1,37 @@
+import type { Message } from '../../../api/advice/message.ts';
+import { step } from '../../../api/advice/step.ts';
+import type { Step } from '../../../api/advice/step.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import { labelOf } from '../../../api/text.ts';
+import { isDesired } from '../../model/observation.ts';
+import type { Context } from '../../state/context.ts';
+import { memberTargets } from '../../state/target.ts';
+import { outsideVoters } from '../../views/outside-voters.ts';
+
+/** What a user can do when too many voters run outside the spec's StatefulSets for a quorum to be verified. */
+export function outsideAdvice(context: Context): Message {
+  const listing = step(
+    { kind: 'EditMemberSets', namespace: context.settings.namespace },
+    { condition: 'If they run in a StatefulSet of this namespace', lead: 'add it to spec.members' },
+  );
+  return sentences(listing, changeByHand(context));
+}
+
+function changeByHand(context: Context): Step {
+  const { facts, settings, raft, traits } = context;
+  const change = { kind: 'ChangeMembers', namespace: settings.namespace } as const;
+  const outside = new Set(outsideVoters(facts, settings, raft).map(({ id }) => id));
+  const gone = memberTargets(context).find(
+    ({ id, podOrdinal }) => raft.absentVoters.has(id) && !outside.has(id) && !isDesired(podOrdinal, facts),
+  );
+  if (!gone) return step(change, { lead: "Otherwise change the members with the store's own tools" });
+  const condition = `Otherwise check that they are healthy and that ${labelOf(gone)} is permanently gone`;
+  // etcd keeps all its data in the log.
+  return traits.client === 'etcdctl'
+    ? step({ kind: 'RemoveEtcdMember', member: gone.id }, { condition, lead: 'then run' })
+    : step(
+        change,
+        { condition: `${condition} and holds no data`, lead: "then remove it with the store's own tools" },
+        'MayLoseData',
+      );
+}

@@ -1,0 +1,158 @@
+import { diagnosed } from '../../../api/advice/message.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { step, stoppingStep } from '../../../api/advice/step.ts';
+import type { Step, Wording } from '../../../api/advice/step.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import { guardedAmong } from '../../assess/deletion-guard.ts';
+import { desiredPodsOf } from '../../model/observation.ts';
+import type { Facts } from '../../model/observation.ts';
+import { crashLoop, nodeLost, unschedulable } from '../../model/pod-problem.ts';
+import type { Context } from '../../state/context.ts';
+import { lastingProblemOf } from '../../state/replica-problems.ts';
+import { failureOf, whyNotRunning } from '../../views/not-running.ts';
+import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
+import { keepsVolumes, pvcsOfPod } from '../../views/volumes.ts';
+import { stopVerdict } from '../stop-verdict.ts';
+import { detailsStep } from './not-running.ts';
+
+/** Neither a crash nor a pod without a node shows that the data is gone, so the advice is conditional. */
+export const damagedData = 'If its log shows lost or damaged data';
+const dataLossSigns: Readonly<Record<string, string>> = {
+  [crashLoop]: damagedData,
+  [nodeLost]: 'If its node is permanently lost and holds its disk',
+  [unschedulable]: 'If its volume is on a node that is permanently lost',
+};
+
+/** For the pod of a voter that is not live beside a leader. No command in it deletes data. */
+export function repairAdvice(pod: string, context: Context): Message | undefined {
+  const notRunning = whyNotRunning(pod, context);
+  if (!notRunning) return runningPodAdvice(pod, context);
+  if (!notRunning.isStuck) return undefined;
+  const condition = dataLossSigns[notRunning.reason];
+  const steps = sentences(
+    revertAdvice(notRunning, context),
+    condition && replaceStep(pod, { condition }, context),
+    detailsStep(notRunning, 'To see why the pod does not run, check', context),
+  );
+  return text`${diagnosed('PodNotRunning', [pod])}${steps}`;
+}
+
+function runningPodAdvice(pod: string, context: Context): Message | undefined {
+  const failure = failureOf(pod, context);
+  if (failure === 'timeout' && hasAddress(pod, context)) {
+    const restart = restartStep(pod, { condition: 'If it hangs', lead: 'restart it with' }, context);
+    return text`${diagnosed('PodSilent', [pod])}${restart}`;
+  }
+  return failure === 'removed' ? text`${diagnosed('MarkedRemoved', [pod])}${removedAdvice(pod, context)}` : undefined;
+}
+
+function removedAdvice(pod: string, context: Context): Message {
+  if (context.traits.rejoins) {
+    const restart = restartStep(pod, { condition: 'If its storage was full', lead: 'enlarge it and run' }, context);
+    return sentences(restart, replaceStep(pod, { condition: damagedData }, context));
+  }
+  const check = revertAdvice({ pod }, context, 'changed the node ID');
+  return sentences(check, replaceStep(pod, check ? { condition: 'Otherwise' } : { purpose: 'To rejoin it' }, context));
+}
+
+/** A replica that stopped on a full volume does not resume when there is space again. */
+export function catchUpAdvice(id: string, pod: string, context: Context): Message | undefined {
+  if (lastingProblemOf(id, context) !== 'NotCurrent') return undefined;
+  const restart = restartStep(pod, { condition: 'If its volume was full', lead: 'enlarge it and run' }, context);
+  return text`${diagnosed('ReplicaNotCurrent', [pod])}The member is not current in its streams. ${restart}`;
+}
+
+function restartStep(pod: string, wording: Wording, { settings: { namespace } }: Context): Step {
+  return step({ kind: 'RestartPods', namespace, statefulSet: setNameOf(pod), pods: [pod] }, wording);
+}
+
+/**
+ * For voters that hang without a quorum, which `kubectl raft restart` needs. Names only pods that have a PVC, and that their
+ * StatefulSet would recreate as they are: under OrderedReady, none above a pod that is not Ready.
+ */
+export function unhangStep(hung: readonly string[], cluster: ClusterAssessment): Step | undefined {
+  const { context } = cluster;
+  const { facts } = context;
+  // A process that refuses connections is starting or stopping.
+  const pods = hung.filter(
+    (pod) => failureOf(pod, context) === 'timeout' && hasLastingPvcs(pod, facts) && wouldBeRecreated(pod, facts),
+  );
+  const tail = '. That erases any data that is not on a PVC.';
+  return pods.length > 0
+    ? deletePodsStep(pods, { condition: 'If they hang', lead: 'restart them with', tail }, cluster)
+    : undefined;
+}
+
+/** Undefined if the stop rule forbids the advice. */
+export function deletePodsStep(pods: string[], wording: Wording, cluster: ClusterAssessment): Step | undefined {
+  const { context } = cluster;
+  const verdict = stopVerdict({ pods }, cluster);
+  const overrides = guardedAmong({ pods }, context);
+  const command = { kind: 'DeletePods', namespace: context.settings.namespace, pods, overrides } as const;
+  return verdict && stoppingStep(command, wording, verdict);
+}
+
+/** Without the disruption guard's watch, the PVCs that were read for this outage decide. */
+function hasLastingPvcs(pod: string, facts: Facts): boolean {
+  const pvcs = pvcsOfPod(pod, facts).map((name) => facts.pvcs?.get(name));
+  return keepsVolumes(pod, facts) ?? pvcs.every((pvc) => typeof pvc === 'object' && pvc.isDeleting !== true);
+}
+
+/** An outdated pod would return with a template that may be the cause of the outage. */
+function wouldBeRecreated(pod: string, { sets, pods }: PodEvidence['facts']): boolean {
+  const set = sets.get(setNameOf(pod));
+  const own = pods.get(pod);
+  if (typeof set !== 'object' || typeof own !== 'object' || own.revision !== set.revision) return false;
+  if (!desiredPodsOf(set).includes(pod)) return false;
+  const isReady = (name: string) => {
+    const found = pods.get(name);
+    return typeof found === 'object' && found.ready === true;
+  };
+  return set.isParallel === true || desiredPodsOf(set).find((name) => name === pod || !isReady(name)) === pod;
+}
+
+function hasAddress(name: string, { facts }: Context): boolean {
+  const pod = facts.pods.get(name);
+  return typeof pod === 'object' && pod.ip !== null && !pod.terminating;
+}
+
+/** How the sentence of a step begins: with what the user must check first, or with what the step is for. */
+export type Opening = { readonly condition: string } | { readonly purpose: string };
+
+export function opening(when: Opening, lead: string): Wording {
+  return 'purpose' in when ? { lead: `${when.purpose}, ${lead}` } : { ...when, lead };
+}
+
+export function replaceStep(pod: string, when: Opening, { facts, settings: { namespace } }: Context): Step {
+  return step(
+    { kind: 'PreviewReplacement', namespace, raftCluster: facts.cluster.name, pods: [pod] },
+    opening(when, 'get the steps that replace its member from'),
+  );
+}
+
+/** For a failing pod on the template of an unfinished rolling update. `effect` completes "If that template …". */
+export function revertAdvice(
+  { pod, reason }: Pick<NotRunning, 'pod'> & Partial<NotRunning>,
+  { facts }: Pick<PodEvidence, 'facts'>,
+  effect = 'is the cause',
+): Message | undefined {
+  const set = facts.sets.get(setNameOf(pod));
+  if (reason === nodeLost || typeof set !== 'object' || set.strategy !== undefined) return undefined;
+  const pods = desiredPodsOf(set)
+    .map((name) => facts.pods.get(name))
+    .filter((each) => typeof each === 'object');
+  const isUpdated = pods.some(({ name, revision }) => name === pod && revision === set.revision);
+  const older = pods.find(({ revision, ready }) => revision !== set.revision && ready === true);
+  if (!isUpdated || !older) return undefined;
+  // `kubectl rollout undo` returns to the previous revision, which after a revert is the bad one.
+  const revert = step(
+    { kind: 'RevertTemplate', statefulSet: set.name },
+    { condition: `If that ${effect}`, lead: `revert the StatefulSet to the template of pod ${older.name}` },
+  );
+  return text`Pod ${pod} has a new template. ${revert}`;
+}
+
+export function setNameOf(pod: string): string {
+  return pod.slice(0, pod.lastIndexOf('-'));
+}
