@@ -17,7 +17,15 @@ export const moving = (name: string, more: Partial<ReplicaGroup> = {}) =>
 
 /** The group with a command that moves it off any member. */
 export function movable(group: ReplicaGroup): ReplicaGroup {
-  return { ...group, moveCommand: (member) => ({ text: `move ${group.name} ${member}`, user: 'its owner' }) };
+  return {
+    ...group,
+    moveCommand: (member) => ({ command: { kind: 'EvacuateStream', values: [group.name, member] }, user: 'its owner' }),
+  };
+}
+
+/** The command line of `movable` for arc-4. */
+export function moveOf(name: string): string {
+  return `nats request '$JS.API.STREAM.PEER.EVACUATE.${name}' '{"peer":"arc-4"}'`;
 }
 
 /** Gives the store replica groups. Every member is current and holds no replica. */

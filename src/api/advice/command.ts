@@ -1,4 +1,6 @@
+import { accessCommands } from './commands/access.ts';
 import type { Builder, Risk, Shell } from './commands/builder.ts';
+import { dataCommands } from './commands/data.ts';
 import { deletionCommands } from './commands/deletions.ts';
 import { etcdCommands } from './commands/etcd.ts';
 import { guardCommands } from './commands/guards.ts';
@@ -8,6 +10,7 @@ import { pluginCommands } from './commands/plugin.ts';
 import { policyCommands } from './commands/policies.ts';
 import { repairCommands } from './commands/repairs.ts';
 import { reportCommands } from './commands/report.ts';
+import { specCommands } from './commands/spec.ts';
 
 /** Every command that the operator, the plugin or an admission policy suggests is made by one of these. */
 const builders = {
@@ -17,6 +20,9 @@ const builders = {
   ...etcdCommands,
   ...guardCommands,
   ...deletionCommands,
+  ...specCommands,
+  ...dataCommands,
+  ...accessCommands,
   ...pluginCommands,
   ...policyCommands,
   ...reportCommands,

@@ -1,8 +1,11 @@
+import { render } from '../../api/advice/message.ts';
 import { placementOf } from '../../api/failure-domains.ts';
 import type { Placement } from '../../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { sh } from '../../api/shell.ts';
+import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import { desiredPodsOf, inRange, podName } from '../../membership/model/observation.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTarget } from '../../membership/state/target.ts';
@@ -171,6 +174,7 @@ export function dataRisks(
     .filter((member) => members.some(({ id }) => id === member.id))
     .map((member) => memberTarget(member, facts, settings))
     .flatMap((target) => policy[risk](target, context) ?? policy.removalWarning(target, context) ?? [])
+    .map((found) => render(explain(found, assess(context))))
     .toSorted();
 }
 

@@ -1,6 +1,6 @@
 /** The steps from a RaftCluster that observes NATS to one that removes servers. */
 import { patchCommand } from '../../api/manual-change.ts';
-import { upgradeAdvice } from '../../membership/data/evacuation-checks.ts';
+import { upgradeAdvice } from '../../membership/diagnose/advice/data.ts';
 import { cannotRemoveIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 

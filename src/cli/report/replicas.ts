@@ -1,19 +1,21 @@
-import { explain } from '../../membership/diagnose/explain.ts';
-import { render } from '../../api/advice/message.ts';
-
 /** What a report says about a store whose members hold replicas of streams. For other stores, nothing. */
+import { commandLine } from '../../api/advice/command.ts';
+import { plainShell } from '../../api/advice/commands/builder.ts';
+import { render, stepsIn } from '../../api/advice/message.ts';
+import type { MessagePart } from '../../api/advice/message.ts';
+import { fromParts, partsOf } from '../../api/advice/text.ts';
 import { patchCommand } from '../../api/manual-change.ts';
 import { describeReplicaProblems } from '../../api/replica-problems.ts';
 import { sh } from '../../api/shell.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
-import { dataPolicyOf } from '../../membership/data/policies.ts';
-import { firstFailure } from '../../membership/model/check.ts';
-import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
-import { describeCommand, referToList } from '../../membership/data/manual-steps.ts';
-import { refuseScaleDown } from '../../membership/data/room-checks.ts';
-import type { ReplicaGroup } from '../../membership/model/evidence.ts';
 import { describeLagging } from '../../membership/assess/impaired-voters.ts';
+import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
+import { dataPolicyOf } from '../../membership/data/policies.ts';
+import { refuseScaleDown } from '../../membership/data/room-checks.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
+import { firstFailure } from '../../membership/model/check.ts';
+import type { ReplicaGroup } from '../../membership/model/evidence.ts';
 import type { Context } from '../../membership/state/context.ts';
 import type { Target } from '../../membership/state/target.ts';
 import { quorumOf } from '../../membership/views/quorum.ts';
@@ -59,7 +61,9 @@ function commandList(target: Target, context: Context): readonly string[] {
   const batches = Map.groupBy(manualSteps(target, context), ({ remedy, user }) =>
     [`To empty ${labelOf(target)}:`, remedy, `As ${user}, run`].filter(Boolean).join(' '),
   );
-  return [...batches].map(([lead, steps]) => [lead, ...steps.map(({ text }) => `\`${text}\``)].join(' '));
+  return [...batches].map(([lead, steps]) =>
+    [lead, ...steps.map(({ command }) => `\`${commandLine(command, plainShell)}\``)].join(' '),
+  );
 }
 
 interface Step {
@@ -122,11 +126,14 @@ function firstRefusal(stopping: readonly Target[], context: Context): readonly s
   for (const target of stopping) {
     const refusal = firstFailure(checks, target, context);
     if (refusal?.verdict !== 'Blocked') continue;
-    const whole = render(explain(refusal.message, assess(context)));
-    const message = whole.replace(referToList(target, context), '');
-    const [first] = manualSteps(target, context);
-    if (!first || message === whole) return [message];
-    return [message.replace(` ${describeCommand(first)}`, ''), ...commandList(target, context)];
+    const message = explain(refusal.message, assess(context));
+    const steps = stepsIn(message);
+    const isListed = steps.some(({ command: { kind } }) => kind === 'ListMoves' || kind === 'ListMovesForScaleDown');
+    if (!isListed) return [render(message)];
+    // The list replaces the first command and the reference to the others.
+    const commands = new Set<unknown>(steps.filter(({ isSequel }) => isSequel));
+    const rest = fromParts(partsOf<MessagePart>(message).filter((part) => !commands.has(part)));
+    return [render(rest).trimEnd(), ...commandList(target, context)];
   }
   return [];
 }

@@ -1,4 +1,6 @@
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import type { AddLearner, PromoteLearner } from '../../membership/model/action.ts';
+import { symptom } from '../../membership/model/explanation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { MemoryStore } from '../cache/memory-store.ts';
 import type { CachedCluster } from '../cache/projections.ts';
@@ -43,17 +45,18 @@ export class LearnerManager {
   }
 
   /** Each retry looks like progress, so the deadline of a wait would never report refusals that continue. */
-  #refuse(cluster: CachedCluster, to: number, message: string): void {
+  #refuse(cluster: CachedCluster, to: number, response: string): void {
     const now = this.#clock.now().monotonic;
     const last = this.#memories.get(cluster)?.refusedStep;
     const isRepeated = last?.to === to && now < last.until + longestPause;
     const since = (isRepeated ? last.since : undefined) ?? now;
     const isLasting = now - since >= lastingAfter;
-    const advice = isLasting
-      ? ` The store has done so for ${lastingAfter / 60_000} minutes. Check the log of the new pod.`
-      : '';
-    const refusal = { message: `The store refused the request: ${message}.${advice}`, to, until: now + retryAfter };
-    this.#memories.update(cluster, { refusedStep: { ...refusal, since, isLasting } });
+    const message = sentences(
+      text`The store refused the request: ${evidence('the store', response)}.`,
+      isLasting &&
+        text`The store has done so for ${lastingAfter / 60_000} minutes. ${symptom({ kind: 'LearnerRefused' })}`,
+    );
+    this.#memories.update(cluster, { refusedStep: { message, to, until: now + retryAfter, since, isLasting } });
   }
 
   /** Remembers whether the recorded request is over, or else until when it may still take effect. */

@@ -1,7 +1,10 @@
+import { evidence, text } from '../../api/advice/text.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { persistentVolumeClaims, statefulSets } from '../../kube/resource.ts';
 import type { Action, OldPvcs, Replicas, Scale } from '../../membership/model/action.ts';
+import { symptom } from '../../membership/model/explanation.ts';
+import type { Explanation } from '../../membership/model/explanation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { StaleReadError } from '../cache/changes.ts';
 import type { MemoryStore } from '../cache/memory-store.ts';
@@ -14,11 +17,10 @@ const scaleTimeout = 1000;
 /** Milliseconds until a refused step is retried. The permission may have been granted by then. */
 const retryAfter = 10_000;
 
-/**
- * Matches a denial by the scale-down guard or the deletion guard, which the API server reports only as text. If the policy
- * cannot be evaluated, the denial has only its name and must not match.
- */
-const guardVerdict = /'raftcluster-(scale-down-enforce|deletion-guard-scaling)'.* risks the (quorum|data) of /s;
+const guardPolicies: ReadonlySet<string | undefined> = new Set([
+  'raftcluster-scale-down-enforce',
+  'raftcluster-deletion-guard-scaling',
+]);
 
 export interface ScalerOptions {
   readonly client: Pick<KubeClient, 'get' | 'updateScale'>;
@@ -44,7 +46,7 @@ export class Scaler {
     const { cluster } = observed;
     const refusal =
       (step.oldData && (await this.#oldPvcProblem(cluster.namespace, step.oldData))) ??
-      (action.kind === 'Scale' ? undefined : await this.#update(observed, step, true));
+      (action.kind === 'Scale' ? undefined : await this.#dryRunProblem(observed, step));
     if (refusal === undefined) return true;
     this.#refuse(cluster, step.to, refusal);
     return false;
@@ -56,8 +58,13 @@ export class Scaler {
     const refusal = await this.#update(observed, action);
     if (refusal === undefined)
       return log.info({ statefulSet: set, from, to }, `StatefulSet ${set} scaled from ${from} to ${to}`);
-    log.warn({ statefulSet: set, from, to }, `StatefulSet ${set} was not scaled: ${refusal}`);
-    this.#refuse(cluster, to, refusal);
+    log.warn({ statefulSet: set, from, to }, `StatefulSet ${set} was not scaled: ${refusal.message}`);
+    this.#refuse(cluster, to, explainRefusal(refusal));
+  }
+
+  async #dryRunProblem(observed: FreshState, step: Replicas): Promise<Explanation | undefined> {
+    const refusal = await this.#update(observed, step, true);
+    return refusal && !isGuardVerdict(refusal) ? explainRefusal(refusal) : undefined;
   }
 
   /** Returns the refusal, if any. Throws `StaleReadError` if the StatefulSet changed since it was read. */
@@ -65,7 +72,7 @@ export class Scaler {
     { cluster: { namespace }, versions }: FreshState,
     { set: name, to: replicas }: Replicas,
     dryRun = false,
-  ): Promise<string | undefined> {
+  ): Promise<KubeError | undefined> {
     const changed = `StatefulSet ${namespace}/${name} has changed since it was read`;
     const resourceVersion = versions.get(name);
     if (resourceVersion === undefined) throw new StaleReadError(changed);
@@ -77,12 +84,12 @@ export class Scaler {
       if (!(error instanceof KubeError)) throw error;
       if (error.code === 'conflict') throw new StaleReadError(changed);
       if (error.code !== 'forbidden' && error.code !== 'invalid') throw error;
-      return dryRun && guardVerdict.test(error.message) ? undefined : explainRefusal(error);
+      return error;
     }
   }
 
   /** Why the new pod could not start, or why its PVCs cannot be checked. */
-  async #oldPvcProblem(namespace: string, { claims, message }: OldPvcs): Promise<string | undefined> {
+  async #oldPvcProblem(namespace: string, { claims, message }: OldPvcs): Promise<Explanation | undefined> {
     try {
       const found = await Promise.all(claims.map(async (claim) => this.#exists(namespace, claim)));
       return found.includes(true) ? message : undefined;
@@ -102,14 +109,23 @@ export class Scaler {
     }
   }
 
-  #refuse(cluster: CachedCluster, to: number, message: string): void {
+  #refuse(cluster: CachedCluster, to: number, message: Explanation): void {
     const { memories, clock } = this.#options;
     memories.update(cluster, { refusedStep: { message, to, until: clock.now().monotonic + retryAfter } });
   }
 }
 
-/** A policy's denial explains itself. For a missing permission, adds how to grant it. */
-function explainRefusal({ message }: KubeError): string {
-  if (!/cannot (get|update) resource/.test(message)) return message;
-  return `The operator lacks permission for planned scaling: install config/rbac-scaling, or set rbac.scaleStatefulSets in the chart (${message}).`;
+/**
+ * Whether the scale-down guard or the deletion guard has judged the request. Their validations deny with the reason Forbidden,
+ * and a policy that cannot be evaluated denies with Invalid. The API server gives the policy's name only in its own text.
+ */
+function isGuardVerdict({ code, message }: KubeError): boolean {
+  return code === 'forbidden' && guardPolicies.has(/ValidatingAdmissionPolicy '([^']+)'/.exec(message)?.[1]);
+}
+
+/** A policy's denial explains itself. Only the API server's text tells a missing permission from one. */
+function explainRefusal({ message }: KubeError): Explanation {
+  const denial = evidence('the API server', message);
+  if (!/cannot (get|update) resource/.test(message)) return text`${denial}`;
+  return text`The operator lacks permission for planned scaling: ${symptom({ kind: 'ScalingForbidden' })} (${denial}).`;
 }

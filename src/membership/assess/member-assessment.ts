@@ -1,12 +1,12 @@
-import type { Explanation } from '../model/explanation.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
-import { firstFailure, refuse } from '../model/check.ts';
-import type { Refusal } from '../model/check.ts';
 import { isDead, removalChecks } from '../checks/removal-checks.ts';
 import { dataPolicyOf } from '../data/policies.ts';
+import { firstFailure, refuse } from '../model/check.ts';
+import type { Refusal } from '../model/check.ts';
 import type { Member } from '../model/evidence.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { viewLabel } from '../model/identity.ts';
 import { isDesired } from '../model/observation.ts';
 import type { Moment } from '../model/observation.ts';
@@ -15,9 +15,9 @@ import { isBeingRemoved } from '../state/removal-progress.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import type { Assessment } from './assessment.ts';
-import { describePending, lateRemovalAdvice } from './late-removal.ts';
-import { liveMembers } from './member-liveness.ts';
+import { describePending, lateRemovalRisk } from './late-removal.ts';
 import { mayHaveLostDisk } from './lost-disk.ts';
+import { liveMembers } from './member-liveness.ts';
 
 /** `chosen` is the next member to remove. The others queue behind it. */
 export function assessMember(member: Member, context: Context, chosen: Target | undefined): Assessment {
@@ -70,11 +70,7 @@ function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
   if (!removalProgress.overdue)
     return refuse('Removing', 'RemovingVoter', `Removal started at ${startedAt} and is being verified.`);
   const message = text`The removal request sent at ${startedAt} cannot be verified yet: ${whyUnverified(id, context)}`;
-  return refuse(
-    'Removing',
-    'RemovalUnconfirmed',
-    text`${message}${lateRemovalAdvice(removalProgress.record, context)}`,
-  );
+  return refuse('Removing', 'RemovalUnconfirmed', sentences(message, lateRemovalRisk(removalProgress.record, context)));
 }
 
 /** Adds what the removal risks, while a user can still prevent it. */

@@ -1,12 +1,13 @@
 /** What the identity and heartbeat checks add for a member that only its pod can name. */
+import { sentences } from '../../api/advice/text.ts';
 import { labelOf, someOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
 import { desiredPodsOf } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { hasUnknownPod } from '../views/anonymous-members.ts';
-import { decommissionCommand } from './decommission-command.ts';
 
 type Inputs = Pick<Context, 'facts' | 'settings' | 'raft'>;
 
@@ -18,8 +19,8 @@ export function unknownPod({ id, address }: Target, context: Inputs): Refusal | 
   const action =
     candidates.length > 0
       ? `It may belong to ${someOf(candidates)}, so do not remove it.`
-      : `Every pod runs another member. If it is permanently gone, run \`${decommissionCommand(id, context)}\`.`;
-  return refuse('Unmanaged', 'Unmanaged', `${state} ${action}`);
+      : sentences('Every pod runs another member.', symptom({ kind: 'MayBeGone', member: id }));
+  return refuse('Unmanaged', 'Unmanaged', sentences(state, action));
 }
 
 /**
@@ -37,11 +38,11 @@ export function inNoOtherPod(target: Target, isSilent: boolean, context: Inputs)
     return refuse(
       'Blocked',
       'IdentityAmbiguous',
-      `${state} It may belong to ${someOf(candidates)}. Make every pod live.`,
+      sentences(state, `It may belong to ${someOf(candidates)}.`, symptom({ kind: 'MayRunInOtherPod' })),
     );
   if (isSilent || isDecommissioned) return undefined;
-  const action = `If it is permanently gone, run \`${decommissionCommand(target.id, context)}\`.`;
-  return refuse('Blocked', 'IdentityAmbiguous', `${state} The leader reports no heartbeats. ${action}`);
+  const mayBeGone = symptom({ kind: 'MayBeGone', member: target.id });
+  return refuse('Blocked', 'IdentityAmbiguous', sentences(state, 'The leader reports no heartbeats.', mayBeGone));
 }
 
 /** The desired pods that are not verified to run a live member. */

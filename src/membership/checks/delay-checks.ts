@@ -1,7 +1,9 @@
 /** The removal delay: a member has been undesired and silent for all of it, without a break, while the store was awake. */
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
 import { viewLabel } from '../model/identity.ts';
 import { isDesired } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
@@ -10,7 +12,6 @@ import { longestSilence, silenceIn } from '../state/signs-of-life.ts';
 import { delayStartOf, silenceTimerOf } from '../state/silence-timers.ts';
 import type { Target } from '../state/target.ts';
 import { inNoOtherPod } from './anonymous-checks.ts';
-import { decommissionCommand } from './decommission-command.ts';
 import { decommissionSpent } from './identity-checks.ts';
 
 /** Passes unless the member was seen to run a whole delay after its pod was deleted. Only `spec.decommission` overrides it. */
@@ -18,11 +19,11 @@ export function notOutlived(target: Target, context: Context): Refusal | undefin
   const { id, podOrdinal, decommission } = target;
   if (context.memory.outlivedPods?.has(id) !== true || decommission === 'open') return undefined;
   if (decommission === 'honoured') return decommissionSpent;
-  const first = isDesired(podOrdinal, context.facts) ? 'scale its pod away and ' : '';
-  const message =
-    `Member ${labelOf(target)} kept running for longer than spec.removal.delay after its pod was deleted, so it may ` +
-    'run in another cluster or on a lost node. The operator does not remove it, even if it stops. Once it is ' +
-    `permanently gone, ${first}run \`${decommissionCommand(id, context)}\`.`;
+  const message = sentences(
+    `Member ${labelOf(target)} kept running for longer than spec.removal.delay after its pod was deleted, so it may`,
+    'run in another cluster or on a lost node. The operator does not remove it, even if it stops.',
+    symptom({ kind: 'OutlivedPod', member: id, isDesired: isDesired(podOrdinal, context.facts) }),
+  );
   return refuse('Blocked', 'StillAlive', message);
 }
 
@@ -89,9 +90,12 @@ export function noHeartbeat(target: Target, context: Context): Refusal | undefin
   const label = labelOf(target);
   const { recordsError } = leader.view;
   if (recordsError !== undefined) {
-    const message =
-      `Cannot verify that ${label} has stopped, because the leader ${viewLabel(leader.view)} did not report which ` +
-      `members it hears from. ${recordsError}. Check that the operator can read this path on spec.admin.port.`;
+    const reporter = viewLabel(leader.view);
+    const message = sentences(
+      `Cannot verify that ${label} has stopped, because the leader ${reporter} did not report which members it hears from.`,
+      text`${evidence(`pod ${leader.pod}`, recordsError)}.`,
+      symptom({ kind: 'RecordsUnreadable' }),
+    );
     return refuse('Blocked', 'AdminUnreachable', message, leader.respondedAt + retryAfter);
   }
   const timer = silenceTimerOf(target, memory);
@@ -107,8 +111,10 @@ function withoutRecords(target: Target, leader: string, context: Context): Refus
   const { id, pod, formerDisk } = target;
   const label = labelOf(target);
   if (isConfusable(target, context.raft)) {
-    const remedy = `If this one is permanently gone, add ${id} to spec.decommission`;
-    const message = `Another member has the same name as ${label}, so the operator cannot tell which one is dead. ${remedy}.`;
+    const message = sentences(
+      `Another member has the same name as ${label}, so the operator cannot tell which one is dead.`,
+      symptom({ kind: 'NameShared', member: id }),
+    );
     return refuse('Blocked', 'StillAlive', message);
   }
   if (pod !== undefined && context.facts.pods.get(pod) === 'absent') return inNoOtherPod(target, false, context);

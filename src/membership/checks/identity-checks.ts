@@ -1,13 +1,16 @@
-import { ordinalIn } from '../views/responses.ts';
-import { candidateOrdinalsOf, memberNameFor, namingAdvice, podInAddress, podOrdinalsOf } from '../model/identity.ts';
-import type { Facts, PodOrdinal } from '../model/observation.ts';
-import { podName } from '../model/observation.ts';
+import { sentences } from '../../api/advice/text.ts';
+import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
-import type { Context } from '../state/context.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
+import { candidateOrdinalsOf, memberNameFor, podInAddress, podOrdinalsOf } from '../model/identity.ts';
+import { podName } from '../model/observation.ts';
+import type { Facts, PodOrdinal } from '../model/observation.ts';
 import type { Settings, MemberSet } from '../model/settings.ts';
+import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
-import { labelOf } from '../../api/text.ts';
+import { ordinalIn } from '../views/responses.ts';
 import { unknownPod } from './anonymous-checks.ts';
 
 /** Passes if the member's name maps to one ordinal, its address agrees, and a pod has confirmed the ID template. */
@@ -29,16 +32,18 @@ function uniqueName({ id, name }: Target, { settings, raft: { configuration } }:
   const others = configuration.filter((member) => member.name === name && member.id !== id);
   if (others.length === 0 || settings.decommission.includes(id)) return undefined;
   const ids = [id, ...others.map((other) => other.id)].toSorted().join(' and ');
-  const message = `Members ${ids} are both named ${name}. Add the ID of the dead one to spec.decommission.`;
+  const message = sentences(`Members ${ids} are both named ${name}.`, symptom({ kind: 'NameShared' }));
   return refuse('Blocked', 'IdentityAmbiguous', message);
 }
 
 function unmanaged(target: Target): Refusal {
-  const remedy = 'Add its StatefulSet to spec.members, or its ID to spec.decommission if it is permanently gone';
   return refuse(
     'Unmanaged',
     'Unmanaged',
-    `Member ${labelOf(target)} does not belong to any StatefulSet in spec.members. ${remedy}.`,
+    sentences(
+      `Member ${labelOf(target)} does not belong to any StatefulSet in spec.members.`,
+      symptom({ kind: 'OutsideSpec' }),
+    ),
   );
 }
 
@@ -46,8 +51,7 @@ function unmanaged(target: Target): Refusal {
 export const decommissionSpent = refuse(
   'Blocked',
   'DecommissionSpent',
-  'The spec.decommission entry for this member was already applied. Remove the entry, and add it again only if ' +
-    'the member is gone again.',
+  sentences('The spec.decommission entry for this member was already applied.', symptom({ kind: 'DecommissionSpent' })),
 );
 
 /** Even `spec.decommission` does not help: it would not say which pod must be scaled away and deleted. */
@@ -56,7 +60,7 @@ function ambiguous(target: Target, podOrdinals: readonly PodOrdinal[]): Refusal 
   return refuse(
     'Blocked',
     'IdentityAmbiguous',
-    `Member ${labelOf(target)} matches pods ${pods}. Make the spec.members[].memberId templates unique.`,
+    sentences(`Member ${labelOf(target)} matches pods ${pods}.`, symptom({ kind: 'TemplatesOverlap' })),
   );
 }
 
@@ -77,17 +81,17 @@ function templateMismatch(podOrdinal: PodOrdinal, { settings, raft, acceptedSets
   }
   if (acceptedSets.get(podOrdinal.set)?.confirmedMemberId === template) return undefined;
   const example = memberNameFor(template, podOrdinal, settings.namespace);
-  const message = `No pod of StatefulSet ${podOrdinal.set} has reported an ID like ${example} yet. If none will, use spec.decommission.`;
+  const message = sentences(
+    `No pod of StatefulSet ${podOrdinal.set} has reported an ID like ${example} yet.`,
+    symptom({ kind: 'TemplateUnconfirmed' }),
+  );
   return refuse('Blocked', 'IdentityMismatch', message);
 }
 
-/** The problem and its remedy. No template can match an ID that ends in a process number. */
-export function describeMisnamed(pod: string, name: string, template: string): string {
-  const message = `Pod ${pod} reports the ID ${name}, which does not match spec.members[].memberId "${template}". ${namingAdvice(pod, name)}`;
-  if (!name.startsWith(`${pod}-`) || !/^\d+$/.test(name.slice(pod.length + 1))) return message;
-  return (
-    `${message} If the trailing number changes on every start, no template can match: set the node ID of the store to ` +
-    'the pod name (metadata.name, through the downward API).'
+export function describeMisnamed(pod: string, name: string, template: string): Explanation {
+  return sentences(
+    `Pod ${pod} reports the ID ${name}, which does not match spec.members[].memberId "${template}".`,
+    symptom({ kind: 'PodMisnamed', pod, name }),
   );
 }
 

@@ -1,11 +1,13 @@
-import { decommissionSpent } from './identity-checks.ts';
-import { inRange } from '../model/observation.ts';
-import type { SetFacts } from '../model/observation.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
+import { inRange } from '../model/observation.ts';
+import type { SetFacts } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { isHibernating } from '../views/hibernation.ts';
+import { decommissionSpent } from './identity-checks.ts';
 
 /**
  * Passes if the ordinal is not desired by a StatefulSet that exists, is not being deleted, and has the accepted UID.
@@ -22,8 +24,8 @@ export function outOfRange(
     return refuse('Waiting', 'SetNotObserved', `StatefulSet ${podOrdinal.set} has not been read yet.`);
   if (set === 'absent') {
     if (decommission === 'open') return undefined;
-    const remedy = `Create it, or add ${id} to spec.decommission if the member is permanently gone`;
-    return refuse('Blocked', 'TargetMissing', `StatefulSet ${podOrdinal.set} does not exist. ${remedy}.`);
+    const missing = symptom({ kind: 'MemberWithoutStatefulSet', member: id });
+    return refuse('Blocked', 'TargetMissing', sentences(`StatefulSet ${podOrdinal.set} does not exist.`, missing));
   }
   if (inRange(set, podOrdinal.ordinal) && !formerDisk) {
     const refused = decommission === 'open' ? '. Its spec.decommission entry does not apply to a desired pod' : '';
@@ -49,19 +51,11 @@ export function unprotected(
   const target = settings.statefulSets.find(({ set }) => set === podOrdinal.set);
   if (!target?.protectedOrdinals.has(podOrdinal.ordinal)) return undefined;
   if (decommission === 'honoured') return decommissionSpent;
-  if (formerDisk) {
-    const remedy =
-      'If the pod joins the existing cluster when it starts empty, set spec.members[].protectedOrdinals to []';
-    return refuse(
-      'Blocked',
-      'Protected',
-      `The volume is lost, but ordinal ${podOrdinal.ordinal} is protected. ${remedy}.`,
-    );
-  }
-  const message =
-    `Ordinal ${podOrdinal.ordinal} of StatefulSet ${podOrdinal.set} is protected. If the member is permanently gone, add it ` +
-    'to spec.decommission.';
-  return refuse('Blocked', 'Protected', message);
+  const state = formerDisk
+    ? `The volume is lost, but ordinal ${podOrdinal.ordinal} is protected.`
+    : `Ordinal ${podOrdinal.ordinal} of StatefulSet ${podOrdinal.set} is protected.`;
+  const found = symptom({ kind: 'OrdinalProtected', hasLostDisk: formerDisk !== undefined });
+  return refuse('Blocked', 'Protected', sentences(state, found));
 }
 
 /** Passes once the StatefulSet controller has observed the latest spec, and creates no more pods for an older one. */

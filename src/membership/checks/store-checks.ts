@@ -1,23 +1,26 @@
+import { sentences } from '../../api/advice/text.ts';
 import type { Store } from '../../api/stores.ts';
-import { isTerminating } from '../views/raft-state.ts';
-import { unsupportedIn } from '../views/replicas.ts';
+import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
-import type { Context } from '../state/context.ts';
-import type { StoreTraits } from '../model/observation.ts';
-import type { Target } from '../state/target.ts';
+import { symptom } from '../model/explanation.ts';
 import { viewLabel } from '../model/identity.ts';
-import { labelOf } from '../../api/text.ts';
+import type { StoreTraits } from '../model/observation.ts';
+import type { Context } from '../state/context.ts';
+import type { Target } from '../state/target.ts';
+import { isTerminating } from '../views/raft-state.ts';
+import { unsupportedIn } from '../views/replicas.ts';
 
 /** Why the store would refuse any removal, and the remedy. */
 export const cannotRemoveMessages = {
   // Reads that need no credentials do not show that these are valid.
-  forbidden: ({ removalRight }: StoreTraits, { auth }: Store) =>
-    auth.readsAnonymously === true
-      ? 'The store rejected the credentials, or does not allow them to remove members. Check the username and ' +
-        `password in spec.admin.passwordSecretRef, and grant ${removalRight}.`
-      : `The credentials are valid but not allowed to remove members. Grant them ${removalRight}, or use other ` +
-        'credentials.',
+  forbidden: ({ auth }: Store) =>
+    sentences(
+      auth.readsAnonymously === true
+        ? 'The store rejected the credentials, or does not allow them to remove members.'
+        : 'The credentials are valid but not allowed to remove members.',
+      symptom({ kind: 'RemovalForbidden' }),
+    ),
   unsupported: ({
     lacksRemoval = 'This version of the store has no endpoint to remove members: upgrade the store.',
   }: StoreTraits) => lacksRemoval,
@@ -34,7 +37,7 @@ export function leaderAccepts(_: Target, { state, raft, facts, settings, traits 
   const unsupported = unsupportedIn(raft);
   if (unsupported !== undefined) return refuse('Blocked', 'StoreUnsupported', unsupported);
   if (facts.mayRemove === 'forbidden') {
-    return refuse('Blocked', 'AdminForbidden', cannotRemoveMessages.forbidden(traits, settings.store));
+    return refuse('Blocked', 'AdminForbidden', cannotRemoveMessages.forbidden(settings.store));
   }
   if (facts.mayRemove === 'unsupported') {
     return refuse('Blocked', 'StoreUnsupported', cannotRemoveMessages.unsupported(traits));

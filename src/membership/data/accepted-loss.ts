@@ -1,7 +1,6 @@
-import type { Explanation } from '../model/explanation.ts';
-import { symptom } from '../model/explanation.ts';
 import { sentences } from '../../api/advice/text.ts';
-import { patchCommand } from '../../api/manual-change.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation, SymptomPart } from '../model/explanation.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 
@@ -40,23 +39,7 @@ export function isAccepted(departure: string | undefined, { settings }: Pick<Con
   return departure !== undefined && settings.acceptDataLoss.includes(departure);
 }
 
-/** The command that accepts the loss. `first` is a step to take before it, and starts with a comma. */
-export function acceptLoss(
-  departure: string | undefined,
-  { facts, settings }: Pick<Context, 'facts' | 'settings'>,
-  first = '',
-): string | undefined {
-  if (departure === undefined) return undefined;
-  const [pod] = departure.split(':');
-  const isStale = settings.acceptDataLoss.some((entry) => entry.split(':')[0] === pod);
-  const patch = { spec: { removal: { acceptDataLoss: [departure] } } };
-  return (
-    (isStale ? `The entry for ${pod} in spec.removal.acceptDataLoss does not match this departure. ` : '') +
-    `To accept the loss instead${first}: ${patchCommand(facts.cluster.name, settings.namespace, patch)}`
-  );
-}
-
 /** What a member holds, and then why it stays. */
-export function heldBy(risk: string, ...rest: readonly (Explanation | undefined)[]): Explanation {
+export function heldBy(risk: string, ...rest: readonly (Explanation | SymptomPart | false | undefined)[]): Explanation {
   return sentences(symptom({ kind: 'ReplicasHeld', risk }), ...rest);
 }

@@ -1,4 +1,5 @@
 import type { Refusal } from '../model/check.ts';
+import type { Explanation } from '../model/explanation.ts';
 import type { PodFacts, SetFacts } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';
 import type { Context } from '../state/context.ts';
@@ -29,7 +30,7 @@ export interface DataPolicy {
   /** What removing the member would lose. Undefined if the removal is verified to be safe. */
   readonly removalRisk: (target: Target, inputs: DataInputs) => string | undefined;
   /** A risk that blocks nothing, but that a user should know before the removal. */
-  readonly removalWarning: (target: Target, inputs: DataInputs) => string | undefined;
+  readonly removalWarning: (target: Target, inputs: DataInputs) => Explanation | undefined;
   /** Refuses a removal that has a risk, unless a user accepted it. `pace` says why no action could start now. */
   readonly refuseRemoval: (target: Target, context: Context, pace: () => Refusal | undefined) => Refusal | undefined;
   /** The ID with which a user accepts the loss. Undefined if there is nothing to accept. */
@@ -61,6 +62,8 @@ export interface DataPolicy {
 
 export interface StopRisk {
   readonly message: string;
+  /** The symptoms that a user can do something about. */
+  readonly remedy?: Explanation;
   /** Waiting does not help. Otherwise the risk is only not ruled out yet. */
   readonly isLasting: boolean;
   /** A pod that started empty and never became a live member does not have this risk. */

@@ -1,25 +1,19 @@
-import type { Explanation } from '../model/explanation.ts';
 import { sentences } from '../../api/advice/text.ts';
-import { upgradePath } from '../../api/stores.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
-import type { ReplicaGroup, UserCommand } from '../model/evidence.ts';
+import { firstFailure, refuse } from '../model/check.ts';
+import type { CheckTable, Refusal } from '../model/check.ts';
+import type { ReplicaGroup } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { isDesired } from '../model/observation.ts';
+import type { UserCommand } from '../model/user-command.ts';
 import type { Context } from '../state/context.ts';
 import { longestSilence } from '../state/signs-of-life.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';
-import { firstFailure, refuse } from '../model/check.ts';
-import type { CheckTable, Refusal } from '../model/check.ts';
 import type { DataInputs } from './data-policy.ts';
-import {
-  commandFor,
-  describeCommand,
-  describeMoveInProgress,
-  describeRemedy,
-  firstImmovable,
-  referToList,
-} from './manual-steps.ts';
+import { commandFor, describeMoveInProgress, firstImmovable, needsUser, othersNeedUser } from './manual-steps.ts';
 import { refuseOverfull, refuseStranded, withDeparted } from './room-checks.ts';
 
 /**
@@ -59,26 +53,23 @@ export function versionEvacuates(target: Target, context: DataInputs): Refusal |
   return blocked(
     sentences(
       `${settings.store.name} ${old.view.version} cannot evacuate a member, so only one without ${nounOf(context)}s is removed.`,
-      `${upgradeAdvice(context)}, or move them yourself (docs/stores/nats.md#scale-down-before-215).`,
+      symptom({ kind: 'VersionCannotEvacuate' }),
       firstMove(target, context),
     ),
   );
 }
 
-/** A sentence without its full stop. */
-export function upgradeAdvice({ raft, settings }: DataInputs): string {
-  const running = raft.views.map(({ view }) => view.version).filter((version) => version !== undefined);
-  return `Upgrade to ${upgradePath(settings.store, running)}`;
-}
-
 /** A move by hand has the risks of an evacuation, so its command is given only if the other checks pass. */
 function firstMove(target: Target, context: DataInputs): Explanation {
   const groups = groupsToMove(target, context);
-  const [command, ...others] = groups.flatMap((group) => group.moveCommand?.(target.id) ?? []);
-  if (!command) return '';
+  const [move, ...others] = groups.flatMap((group) => group.moveCommand?.(target.id) ?? []);
+  if (!move) return '';
   // The other checks would find no receiver for a group that is moving.
   const obstacle = describeMoveInProgress(groups) ?? firstFailure(manualMoveChecks, target, context)?.message;
-  return obstacle ?? describeCommand(command) + (others.length > 0 ? referToList(target, context) : '');
+  return (
+    obstacle ??
+    sentences(symptom({ kind: 'GroupNeedsUser', move }), others.length > 0 && othersNeedUser(target, context))
+  );
 }
 
 /** One command that a user can run now. */
@@ -120,8 +111,10 @@ function enoughMembers(target: Target, context: DataInputs): Refusal | undefined
   const large = groupsToMove(target, context).filter(({ replicas }) => replicas > staying);
   if (large.length === 0) return undefined;
   return blocked(
-    `Only ${counted(staying, 'member')} would remain, which is too few for the replicas of ${namesOf(large)}. ` +
-      `Lower their replicas to ${staying} or fewer, and the operator continues.`,
+    sentences(
+      `Only ${counted(staying, 'member')} would remain, which is too few for the replicas of ${namesOf(large)}.`,
+      symptom({ kind: 'GroupsTooLarge', members: staying }),
+    ),
   );
 }
 
@@ -143,8 +136,8 @@ function allMovable(target: Target, context: DataInputs): Refusal | undefined {
   if (!first?.immovable) return undefined;
   const { cause } = first.immovable;
   const alike = groups.filter(({ immovable }) => immovable?.cause === cause);
-  const list = groups.length > 1 ? referToList(target, context) : '';
-  return blocked(`Cannot move ${namesOf(alike)}: ${cause}. ${describeRemedy(first, target.id)}${list}`);
+  const others = groups.length > 1 && othersNeedUser(target, context);
+  return blocked(sentences(`Cannot move ${namesOf(alike)}: ${cause}.`, needsUser(first, target.id), others));
 }
 
 function stayingMembers(target: Target, { facts, settings, raft }: DataInputs): readonly Target[] {

@@ -1,4 +1,6 @@
+import { sentences } from '../../api/advice/text.ts';
 import { parseTime } from '../../ports/wall-time.ts';
+import { symptom } from '../model/explanation.ts';
 import { memberOfPod } from '../model/identity.ts';
 import type { DataPolicy } from './data-policy.ts';
 import { logOnlyPolicy } from './log-only.ts';
@@ -21,8 +23,10 @@ export const filesPolicy: DataPolicy = {
   },
   removalWarning: ({ id, name }, { raft }) =>
     raft.leader?.view.mayHoldUnpublished?.has(id) === true
-      ? `${name} may hold unpublished files, which the store may delete as soon as it is removed. ` +
-        'To keep them, run its pod with its PVC until it has published them (docs/stores/arc.md#scaling-down).'
+      ? sentences(
+          `${name} may hold unpublished files, which the store may delete as soon as it is removed.`,
+          symptom({ kind: 'FilesUnpublished' }),
+        )
       : undefined,
   expiryOf: (id, { state, now }, late) => {
     const writers = state.leader?.view.mayHoldUnpublished;

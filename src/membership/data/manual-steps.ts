@@ -1,7 +1,9 @@
 /** The commands with which a user moves a member's groups, or makes them movable, where the operator must not. */
-import { sh } from '../../api/shell.ts';
-import type { ReplicaGroup, UserCommand } from '../model/evidence.ts';
+import type { ReplicaGroup } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
+import type { SymptomPart } from '../model/explanation.ts';
 import { isDesired } from '../model/observation.ts';
+import type { UserCommand } from '../model/user-command.ts';
 import type { Target } from '../state/target.ts';
 import type { DataInputs } from './data-policy.ts';
 
@@ -18,22 +20,17 @@ export function commandFor({ immovable, moveCommand }: ReplicaGroup, member: str
   return immovable?.losesData === true ? immovable.command : moveCommand?.(member);
 }
 
-/** The remedy and its command, as sentences. Empty for a group that needs none. */
-export function describeRemedy(group: ReplicaGroup, member: string): string {
-  const command = commandFor(group, member);
-  return [group.immovable?.remedy, command && describeCommand(command)].filter(Boolean).join(' ');
+/** For a group that only a user may move. */
+export function needsUser(group: ReplicaGroup, member: string): SymptomPart {
+  return symptom({ kind: 'GroupNeedsUser', remedy: group.immovable?.remedy, move: commandFor(group, member) });
 }
 
-export function describeCommand({ user, text }: UserCommand): string {
-  return `As ${user}, run \`${text}\`.`;
-}
-
-/** A status message has room for one command, so it refers to the plugin for the rest. Starts with a space. */
-export function referToList({ podOrdinal }: Target, { facts, settings }: DataInputs): string {
+/** For a member with several such groups. Undefined if the plugin could not list them. */
+export function othersNeedUser({ podOrdinal }: Target, { facts }: DataInputs): SymptomPart | undefined {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
-  if (!podOrdinal || typeof set !== 'object') return '';
-  const flags = isDesired(podOrdinal, facts) ? [`--replicas=${podOrdinal.ordinal - set.start}`] : ['-o', 'wide'];
-  return sh` For all the commands, run \`kubectl raft status sts/${set.name} -n ${settings.namespace} ${flags}\`.`;
+  if (!podOrdinal || typeof set !== 'object') return undefined;
+  const replicas = isDesired(podOrdinal, facts) ? podOrdinal.ordinal - set.start : undefined;
+  return symptom({ kind: 'MoreGroupsNeedUser', statefulSet: set.name, replicas });
 }
 
 /** A group has an extra member while it moves. */

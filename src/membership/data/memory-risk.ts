@@ -1,7 +1,9 @@
+import { commandLine } from '../../api/advice/command.ts';
+import { plainShell } from '../../api/advice/commands/builder.ts';
 import { someOf } from '../../api/text.ts';
 import type { ReplicaGroup } from '../model/evidence.ts';
 import type { StopRisk } from './data-policy.ts';
-import { describeRemedy } from './manual-steps.ts';
+import { commandFor } from './manual-steps.ts';
 
 export interface Holder {
   readonly pod: string;
@@ -61,6 +63,13 @@ function lasting(message: string, raised: readonly ReplicaGroup[], member: strin
   const lossy = raised.find(({ immovable }) => immovable?.losesData === true);
   if (!lossy?.immovable) return { message, isLasting: true };
   return { message: `${message} ${lossy.immovable.cause}. ${describeRemedy(lossy, member)}`, isLasting: true };
+}
+
+function describeRemedy(group: ReplicaGroup, member: string): string {
+  const move = commandFor(group, member);
+  return [group.immovable?.remedy, move && `As ${move.user}, run \`${commandLine(move.command, plainShell)}\`.`]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function namesOf(named: readonly { readonly name: string }[]): string {

@@ -1,17 +1,18 @@
-import type { Explanation } from '../model/explanation.ts';
-import { text } from '../../api/advice/text.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
-import { podOrdinalOf } from '../model/identity.ts';
-import { scaleCommand } from '../model/scale-command.ts';
-import type { Context } from '../state/context.ts';
-import { acceptLoss, departureId, heldBy, isAccepted } from './accepted-loss.ts';
-import type { DataInputs } from './data-policy.ts';
-import { arrivalsOn, evacuationDeadline, evacuationDueAt } from './evacuations.ts';
-import type { Target } from '../state/target.ts';
-import { cannotRemoveIn, holdingsOf } from '../views/replicas.ts';
 import { firstFailure, refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
+import { podOrdinalOf } from '../model/identity.ts';
+import type { Size } from '../model/symptoms/data.ts';
+import type { Context } from '../state/context.ts';
+import type { Target } from '../state/target.ts';
+import { cannotRemoveIn, holdingsOf } from '../views/replicas.ts';
+import { departureId, heldBy, isAccepted } from './accepted-loss.ts';
+import type { DataInputs } from './data-policy.ts';
 import { evacuationChecks, groupsToMove, nounOf, roomKept, versionEvacuates } from './evacuation-checks.ts';
+import { arrivalsOn, evacuationDeadline, evacuationDueAt } from './evacuations.ts';
 
 /** Names the replica groups that removing this member puts at risk. Undefined if it is verified to be in none. */
 export function replicaRisk(target: Target, context: DataInputs): string | undefined {
@@ -19,13 +20,13 @@ export function replicaRisk(target: Target, context: DataInputs): string | undef
   const [member, noun] = [labelOf(target), nounOf(context)];
   if (holdings.kind === 'unknown') return `The ${noun}s of ${member} are unknown: ${holdings.cause}.`;
   const { groups, hidden } = holdings;
-  const sentences = [
+  const risks = [
     hidden.length > 0 &&
       `${member} may hold ${counted(hidden.length, noun)} that no responding member has: ${someOf(hidden)}.`,
     groups.length > 0 &&
       `${member} holds replicas of ${counted(groups.length, noun)}: ${someOf(groups.map(({ name }) => name))}.`,
   ].filter(Boolean);
-  return sentences.length > 0 ? sentences.join(' ') : undefined;
+  return risks.length > 0 ? risks.join(' ') : undefined;
 }
 
 /**
@@ -39,23 +40,21 @@ export function evacuationState(target: Target, wait: Refusal | undefined, conte
   return refuse('Blocked', 'DataAtRisk', text`${message} ${stuck}`);
 }
 
-function describeMoves(target: Target, context: Context): string {
+function describeMoves(target: Target, context: Context): Explanation {
   const { id } = target;
   const { facts, memory } = context;
   const failure = memory.lastEvacuation?.member === id ? memory.lastEvacuation.failure : undefined;
   // A request without a response may have taken effect.
   if (failure !== undefined && groupsToMove(target, context).length > 0)
-    return `The request to evacuate it failed: ${failure}.`;
+    return text`The request to evacuate it failed: ${evidence('the store', failure)}.`;
   const holdings = holdingsOf(id, facts);
   const moving = holdings.kind === 'known' && holdings.groups.find(({ progress }) => progress !== undefined);
-  const progress = `Evacuating them to other members${moving ? ` (${moving.name}: ${moving.progress})` : ''}.`;
+  const example = moving ? text` (${moving.name}: ${evidence('the store', String(moving.progress))})` : '';
+  const progress = text`Evacuating them to other members${example}.`;
   const arrivals = arrivalsOn(target, context);
   if (arrivals.length === 0) return progress;
-  const noun = nounOf(context);
-  return (
-    `${progress} New ${noun}s are still being placed on it (${someOf(arrivals)}), so this may never finish. ` +
-    `Pause the creation of ${noun}s until the pod has stopped.`
-  );
+  const arriving = `New ${nounOf(context)}s are still being placed on it (${someOf(arrivals)}), so this may never finish.`;
+  return sentences(progress, arriving, symptom({ kind: 'GroupsKeepArriving' }));
 }
 
 /** Why a dead member's replicas have not moved yet. The loss is offered only once the operator can do no more. */
@@ -68,12 +67,14 @@ export function replicasFirst(target: Target, context: Context, pace: () => Refu
   const noRoom = departure === undefined ? undefined : roomKept(target, context);
   const isLossAccepted = isAccepted(departure, context);
   if (isLossAccepted && !noRoom) return undefined;
-  // A member that returns after its removal deletes its old replicas.
-  const acceptance = noRoom ? undefined : acceptLoss(departure, context, ', copy its volume and run');
+  const acceptance =
+    departure !== undefined && !noRoom && symptom({ kind: 'LossNotAccepted', departure, deletesOnReturn: true });
   const obstacle =
     isLossAccepted || noRoom?.verdict === 'Blocked' ? noRoom : firstFailure(evacuationChecks, target, context);
-  const keep = `To keep the ${nounOf(context)}s, ${bringBack(target, context)}`;
-  const blocked = (cause: Explanation) => refuse('Blocked', 'DataAtRisk', heldBy(risk, cause, keep, acceptance));
+  const stopped = (isMoving: boolean) =>
+    symptom({ kind: 'ReplicasOnStoppedPod', isMoving, size: sizeWithAll(target, context) });
+  const blocked = (cause: Explanation) =>
+    refuse('Blocked', 'DataAtRisk', heldBy(risk, cause, stopped(false), acceptance));
   if (obstacle?.verdict === 'Blocked') return blocked(obstacle.message);
   if (!context.settings.automatic) {
     const observing =
@@ -84,11 +85,7 @@ export function replicasFirst(target: Target, context: Context, pace: () => Refu
   if (wait) return wait;
   const { verdict, message } = evacuationState(target, obstacle, context);
   if (verdict === 'Blocked') return blocked(message);
-  return refuse(
-    'Waiting',
-    'DataAtRisk',
-    heldBy(risk, message, `If this does not complete, ${bringBack(target, context)}`),
-  );
+  return refuse('Waiting', 'DataAtRisk', heldBy(risk, message, stopped(true)));
 }
 
 /** A member that still holds replicas is refused for them first, because a user must not remove it by hand. */
@@ -98,14 +95,12 @@ export function versionRemoves({ raft }: DataInputs): Refusal | undefined {
 }
 
 /** Restores every stopped member of the StatefulSet, because a group may need any of them. */
-function bringBack({ podOrdinal }: Target, { facts, settings, raft }: DataInputs): string {
+function sizeWithAll({ podOrdinal }: Target, { facts, settings, raft }: DataInputs): Size | undefined {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
-  if (!podOrdinal || typeof set !== 'object' || podOrdinal.ordinal < set.start)
-    return 'bring the pod back with its PVC.';
+  if (!podOrdinal || typeof set !== 'object' || podOrdinal.ordinal < set.start) return undefined;
   const ordinals = raft.configuration
     .flatMap(({ name }) => podOrdinalOf(name, settings) ?? [])
     .flatMap((each) => (each.set === set.name ? each.ordinal : []));
   const replicas = Math.max(podOrdinal.ordinal, ...ordinals) - set.start + 1;
-  const command = scaleCommand(set, replicas, { facts, settings });
-  return `bring the pod back with its PVC (${command}), then scale down with spec.replicas.`;
+  return { statefulSet: set.name, replicas };
 }

@@ -1,6 +1,9 @@
+import { sentences } from '../../api/advice/text.ts';
 import { formatBytes, labelOf, someOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { isDesired } from '../model/observation.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
@@ -49,12 +52,17 @@ export function refuseStranded(leaving: readonly Target[], context: DataInputs):
   const [first] = pinned;
   if (first)
     return blocked(
-      `The placement of ${someOf(pinned.map(({ name }) => name))} is restricted by ${first.pinnedBy}, and no remaining ` +
-        'member that satisfies it can take a replica. Remove the restriction, or make another member satisfy it.',
+      sentences(
+        `The placement of ${someOf(pinned.map(({ name }) => name))} is restricted by ${first.pinnedBy}, and no remaining`,
+        'member that satisfies it can take a replica.',
+        symptom({ kind: 'PlacementRestricted' }),
+      ),
     );
   return blocked(
-    `No remaining member can take a replica of ${someOf(stranded.map(({ name }) => name))}. ` +
-      'Give one more storage, or allow it to take new replicas.',
+    sentences(
+      `No remaining member can take a replica of ${someOf(stranded.map(({ name }) => name))}.`,
+      symptom({ kind: 'NoReceiver' }),
+    ),
   );
 }
 
@@ -76,7 +84,7 @@ export function refuseOverfull(
     const staying = membersOf(context).filter((member) => leaving.every(({ id }) => id !== member.id));
     const isKnown = staying.every(({ id }) => placement.capacities.has(id));
     const offer = isKnown && offerSingleMove({ storage: fullest.storage, leaving, staying, placement });
-    return blocked([describeShortage(fullest, overfull), offer].filter(Boolean).join(' '));
+    return blocked(sentences(describeShortage(fullest, overfull), offer));
   }
   // The store chooses a stopped member only if it has no other, which `refuseStranded` rules out.
   const unknown = unreported.filter((member) => !hasDeparted(member, context) && !stopped.has(member.id));
@@ -90,13 +98,13 @@ export function loadsAfter(stopping: readonly Target[], context: DataInputs): re
   return projectLoads(withDeparted(stopping, context), membersOf(context), placement).loads;
 }
 
-function describeShortage(fullest: Load, overfull: readonly Load[]): string {
+function describeShortage(fullest: Load, overfull: readonly Load[]): Explanation {
   const alike = overfull.filter(({ storage }) => storage === fullest.storage);
   const limit = formatBytes(limitFor(Math.max(...alike.map(({ bytes }) => bytes))), 'up');
-  const names = alike.map(({ member }) => member.name).toSorted();
-  return (
-    `There is not enough room: ${describeLoad(fullest)} ` +
-    `Raise ${fullest.capacity.setting} to ${limit} on ${someOf(names)}, or free some space.`
+  const members = alike.map(({ member }) => member.name).toSorted();
+  return sentences(
+    `There is not enough room: ${describeLoad(fullest)}`,
+    symptom({ kind: 'NoRoom', setting: fullest.capacity.setting, limit, members }),
   );
 }
 
@@ -116,6 +124,6 @@ function waitingFor(members: readonly Target[]): Refusal {
   return refuse('Waiting', 'DataAtRisk', `Waiting for ${names} to be live and report the storage in use.`);
 }
 
-function blocked(message: string): Refusal {
+function blocked(message: Explanation): Refusal {
   return refuse('Blocked', 'DataAtRisk', message);
 }

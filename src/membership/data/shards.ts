@@ -1,15 +1,16 @@
 import { clipped } from '../../api/limits.ts';
-import { sh } from '../../api/shell.ts';
 import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { DataPlacement, RemovalEffect } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
 import { podOfMember } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
-import type { Target } from '../state/target.ts';
+import type { Size } from '../model/symptoms/data.ts';
 import { isScalingDown, mayMemberLeave } from '../state/planned-removal.ts';
+import type { Target } from '../state/target.ts';
 import { sizeToKeep } from '../views/size.ts';
-import { acceptLoss, departureId, heldBy, isAccepted } from './accepted-loss.ts';
+import { departureId, heldBy, isAccepted } from './accepted-loss.ts';
 import type { DataInputs, DataPolicy, SafeSize } from './data-policy.ts';
 import { logOnlyPolicy } from './log-only.ts';
 
@@ -38,7 +39,9 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
       if (risk === undefined) return undefined;
       const departure = departureId(target, context);
       if (isAccepted(departure, context)) return undefined;
-      return refuse('Blocked', 'DataAtRisk', heldBy(risk, keepData(target, context), acceptLoss(departure, context)));
+      const stopped = symptom({ kind: 'ShardsOnStoppedPod', size: sizeWith(target, context) });
+      const loss = departure !== undefined && symptom({ kind: 'LossNotAccepted', departure, deletesOnReturn: false });
+      return refuse('Blocked', 'DataAtRisk', heldBy(risk, stopped, loss));
     },
     departureId,
     lowestSafeSize: (set, inputs) => (isChecked(set, inputs) ? lastShardHolder(set, inputs) : undefined),
@@ -101,10 +104,8 @@ function effectIn(effectOf: EffectOf, { raft }: DataInputs): { effect: RemovalEf
   return { effect, cause };
 }
 
-function keepData({ podOrdinal }: Target, { facts, settings }: DataInputs): string {
-  const advice = 'To keep the data, bring the pod back with its PVC and move its replicas before scaling down again';
+function sizeWith({ podOrdinal }: Target, { facts }: DataInputs): Size | undefined {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
-  if (!podOrdinal || typeof set !== 'object' || podOrdinal.ordinal < set.start) return `${advice}.`;
-  const replicas = podOrdinal.ordinal - set.start + 1;
-  return `${advice} (${sh`kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${replicas}`}).`;
+  if (!podOrdinal || typeof set !== 'object' || podOrdinal.ordinal < set.start) return undefined;
+  return { statefulSet: set.name, replicas: podOrdinal.ordinal - set.start + 1 };
 }

@@ -2,9 +2,12 @@
  * The room check assumes that one member receives everything, because an evacuation chooses all receivers at once. Groups that
  * move one by one are spread, and each can be checked by itself.
  */
+import { text } from '../../api/advice/text.ts';
 import type { ReplicaGroup, ReplicaPlacement, StorageKind } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
 import type { Target } from '../state/target.ts';
-import { describeCommand, describeMoveInProgress } from './manual-steps.ts';
+import { describeMoveInProgress } from './manual-steps.ts';
 import { fits, limitFor } from './room.ts';
 
 export interface Shortage {
@@ -16,8 +19,8 @@ export interface Shortage {
   readonly placement: Extract<ReplicaPlacement, { kind: 'known' }>;
 }
 
-/** The way out of a shortage that needs no more storage, as sentences. Undefined if single moves would not help. */
-export function offerSingleMove(shortage: Shortage): string | undefined {
+/** The way out of a shortage that needs no more storage. Undefined if single moves would not help. */
+export function offerSingleMove(shortage: Shortage): Explanation | undefined {
   const { storage, leaving, placement } = shortage;
   const groups = placement.groups.filter(({ footprint }) => footprint.storage === storage);
   const loads = presentLoads(shortage, groups);
@@ -38,10 +41,11 @@ export function offerSingleMove(shortage: Shortage): string | undefined {
   if (!next) return undefined;
   // The store prefers the emptiest receiver, which would be the member that leaves next.
   if (leaving.filter(({ id }) => placement.reporters.includes(id)).length > 1)
-    return 'Or scale down by one pod at a time, which lets you spread the replicas with single moves.';
-  const command = next.group.moveCommand?.(next.id);
-  const step = describeMoveInProgress(groups) ?? (command && describeCommand(command));
-  return step && `Or move replicas one at a time, until the rest fits. ${step}`;
+    return text`${symptom({ kind: 'SingleStepsFit' })}`;
+  const wait = describeMoveInProgress(groups);
+  if (wait !== undefined) return text`${symptom({ kind: 'SingleMoveFits', move: undefined })} ${wait}`;
+  const move = next.group.moveCommand?.(next.id);
+  return move && text`${symptom({ kind: 'SingleMoveFits', move })}`;
 }
 
 function presentLoads({ storage, staying, placement }: Shortage, groups: readonly ReplicaGroup[]) {

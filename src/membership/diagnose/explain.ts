@@ -1,13 +1,14 @@
-import { dataAdvice } from './advice/data.ts';
-import { scalingAdvice } from './advice/scaling.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import { text } from '../../api/advice/text.ts';
 import type { Text } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Symptom, SymptomPart } from '../model/explanation.ts';
+import { dataAdvice } from './advice/data.ts';
 import { guardAdvice } from './advice/guard.ts';
 import { memberSymptomAdvice } from './advice/members.ts';
 import { problemAdvice } from './advice/problems.ts';
+import { removalAdvice } from './advice/removal.ts';
+import { scalingAdvice } from './advice/scaling.ts';
 import type { AdviceTable } from './advice/table.ts';
 
 /** A message that may still have symptoms in it. */
@@ -17,6 +18,7 @@ const advice: AdviceTable<Symptom> = {
   ...memberSymptomAdvice,
   ...problemAdvice,
   ...guardAdvice,
+  ...removalAdvice,
   ...scalingAdvice,
   ...dataAdvice,
 };

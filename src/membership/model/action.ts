@@ -1,5 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { BudgetChange, Reservation } from './budget.ts';
+import type { Explanation } from './explanation.ts';
 import type { FreshObservation } from './observation.ts';
 import type { RemovalRecord, ScalingRecord } from './records.ts';
 
@@ -79,8 +80,8 @@ export interface Replicas {
 
 export interface OldPvcs {
   readonly claims: readonly string[];
-  /** What the user must do about them. */
-  readonly message: string;
+  /** Why the step waits for them. */
+  readonly message: Explanation;
 }
 
 interface LearnerChange extends LeaderRequest {

@@ -1,6 +1,6 @@
 /** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
-
 import type { ReplicaProblem } from '../../api/replica-problems.ts';
+import type { UserCommand } from './user-command.ts';
 
 export type Suffrage = 'Voter' | 'Nonvoter' | 'Staging';
 
@@ -201,13 +201,6 @@ export interface Immovable {
   readonly losesData?: boolean;
   /** Makes a group that `losesData` movable. */
   readonly command?: UserCommand | undefined;
-}
-
-export interface UserCommand {
-  /** For a POSIX shell. */
-  readonly text: string;
-  /** The login that it needs. Completes "As …, run". */
-  readonly user: string;
 }
 
 /** A durable consumer whose position may be only in the memory of one member. */

@@ -1,16 +1,16 @@
-import { requestCommand } from '../../api/annotations.ts';
-import { sh } from '../../api/shell.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { rollingIn } from '../assess/min-safe-replicas.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
 import { desiredPodsOf, inRange, podName } from '../model/observation.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { planAddLearner } from './actions/add-learner.ts';
 import { planPromoteLearner } from './actions/promote-learner.ts';
 import { planRemoveLearner } from './actions/remove-learner.ts';
-import { blocked, lastMember, lastPodOf, nextPodOf } from './step/context.ts';
-import type { Outcome, ScalingContext } from './step/context.ts';
 import { isVoter, runningPod } from './disruption/budget/guard-context.ts';
 import { planStepDown } from './step-down.ts';
+import { blocked, lastMember, lastPodOf, nextPodOf } from './step/context.ts';
+import type { Outcome, ScalingContext } from './step/context.ts';
 
 /**
  * With `spec.scaling.addMembers`, what a pod needs next in order to become a voter. `recreate` means that the last pod
@@ -50,11 +50,7 @@ export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | un
  * With OrderedReady, surplus pods are not deleted until every lower pod is Ready, which a pod is only as a voter. No voter is
  * added while members are about to leave, because they would all stop before any could be removed.
  */
-export function scaleDownDeadlock({
-  set,
-  assessments,
-  context: { facts, settings },
-}: ScalingContext): Refusal | undefined {
+export function scaleDownDeadlock({ set, assessments, context: { facts } }: ScalingContext): Refusal | undefined {
   const voters = new Set(assessments.filter(isVoter).map(({ target }) => target.pod));
   const pod = desiredPodsOf(set).find((name) => !voters.has(name) && runningPod(name, facts)?.ready !== true);
   const sizes = assessments.flatMap(({ target: { podOrdinal } }) => {
@@ -64,10 +60,11 @@ export function scaleDownDeadlock({
       : [];
   });
   if (set.isParallel === true || pod === undefined || sizes.length === 0) return undefined;
-  const undo = sh`kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${Math.max(...sizes)}`;
   return blocked(
-    `Kubernetes deletes the surplus pods only when pod ${pod} is Ready, and that pod is made a voter only when they are gone. ` +
-      `Undo the scale-down with \`${undo}\`, then let the operator repeat it: \`${requestCommand(facts.cluster, settings.namespace)}\`.`,
+    sentences(
+      `Kubernetes deletes the surplus pods only when pod ${pod} is Ready, and that pod is made a voter only when they are gone.`,
+      symptom({ kind: 'ScaleDownDeadlocked', size: { statefulSet: set.name, replicas: Math.max(...sizes) } }),
+    ),
   );
 }
 

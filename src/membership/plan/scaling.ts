@@ -1,16 +1,12 @@
-import type { Explanation } from '../model/explanation.ts';
 import { sentences, text } from '../../api/advice/text.ts';
-import { patchCommand } from '../../api/manual-change.ts';
-import { sh } from '../../api/shell.ts';
 import { counted } from '../../api/text.ts';
-import { requestCommand } from '../../api/annotations.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import { knownSet } from '../assess/min-safe-replicas.ts';
-import { symptom } from '../model/explanation.ts';
-import { firstFailure } from '../model/check.ts';
 import type { Action } from '../model/action.ts';
+import { firstFailure } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation, SymptomPart } from '../model/explanation.ts';
 import type { ConditionReport, ScalingRecord } from '../model/records.ts';
-import { scaleCommand } from '../model/scale-command.ts';
 import { wasScaled } from '../model/stored-conditions.ts';
 import type { Memory } from '../state/memory.ts';
 import { leavingPod } from '../state/planned-removal.ts';
@@ -162,32 +158,28 @@ function withDeadline(progress: Progress, scaling: ScalingContext): Progress {
   const scalingWait = before?.desired === desired ? before : { desired, since: context.now.monotonic };
   const due = scalingWait.since + deadline;
   if (context.now.monotonic < due) return { ...progress, scalingWait, until: due };
-  const message = text`${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${whatToInspect(scaling)}`;
+  const message = text`${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${overdue(scaling)}`;
   return { finding: { ...finding, reason: 'ScalingBlocked', message }, scalingWait, isStalled: true };
 }
 
-function whatToInspect(scaling: ScalingContext): string {
+function overdue(scaling: ScalingContext): SymptomPart {
   const { facts, settings, state } = scaling.context;
   const leaving = leavingPod(facts, settings);
   // Without a leader, no pod counts as live.
   const pod = state.leader && podsNotLive(scaling).find((name) => name !== leaving);
-  const describe = (kind: string, name: string) => sh`kubectl describe ${kind} ${name} -n ${settings.namespace}`;
-  if (pod === undefined)
-    return `Fix the cause above. For the state of each member: ${describe('raft', facts.cluster.name)}`;
-  if (facts.pods.get(pod) === 'absent')
-    return `Find out why pod ${pod} is not created: ${describe('statefulset', pod.replace(/-\d+$/, ''))}`;
-  return `Find out why pod ${pod} is not a live member: ${describe('pod', pod)}`;
+  return symptom({ kind: 'ScalingOverdue', pod });
 }
 
 /** Every StatefulSet is scaled to 0. Resuming with too few replicas would leave members without pods. */
-function hibernating({ set, desired, assessments, context: { settings } }: ScalingContext): ConditionReport {
+function hibernating({ set, desired, assessments }: ScalingContext): ConditionReport {
   const sizes = assessments.flatMap(({ target: { podOrdinal } }) =>
     podOrdinal?.set === set.name ? podOrdinal.ordinal - set.start + 1 : [],
   );
   const replicas = sizes.length > 0 ? Math.max(...sizes) : desired;
-  const message =
-    `StatefulSet ${set.name} is scaled to 0, so spec.replicas (${desired}) is not applied. If its PVCs still exist, resume with: ` +
-    sh`kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${replicas}`;
+  const message = sentences(
+    `StatefulSet ${set.name} is scaled to 0, so spec.replicas (${desired}) is not applied.`,
+    symptom({ kind: 'ScaledToZero', size: { statefulSet: set.name, replicas } }),
+  );
   return { status: 'Unknown', reason: 'Hibernating', message };
 }
 
@@ -202,12 +194,7 @@ function overruled(scaling: ScalingContext): ConditionReport {
   return { status: 'False', reason: 'ScalingOverruled', message };
 }
 
-function remedyFor({ set, context: { facts, settings, state } }: ScalingContext): Explanation {
+function remedyFor({ set, context: { state } }: ScalingContext): Explanation {
   if (state.problem?.reason === 'QuorumLost') return text`${state.problem.message} ${symptom({ kind: 'QuorumLost' })}`;
-  // spec.replicas cannot be 0.
-  const keep =
-    set.replicas === 0
-      ? patchCommand(facts.cluster.name, settings.namespace, { spec: { replicas: null } })
-      : scaleCommand(set, set.replicas, { facts, settings });
-  return `To keep this size, run \`${keep}\`. To return to spec.replicas, run \`${requestCommand(facts.cluster, settings.namespace)}\`.`;
+  return text`${symptom({ kind: 'ScaledByOther', size: { statefulSet: set.name, replicas: set.replicas } })}`;
 }

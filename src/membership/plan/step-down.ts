@@ -1,7 +1,9 @@
-import type { Explanation } from '../model/explanation.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import { firstFailure } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { podName } from '../model/observation.ts';
 import { hour } from '../state/removal-history.ts';
 import { planRemoveLiveMember } from './actions/remove-live-member.ts';
@@ -38,20 +40,19 @@ export function planStepDown(scaling: ScalingContext): Outcome {
 }
 
 /** Why this cluster can never go from two voters to one as it is configured. Undefined if it can. */
-function whyTwoVotersStay(scaling: ScalingContext): string | undefined {
+function whyTwoVotersStay(scaling: ScalingContext): Explanation | undefined {
   const { traits, settings } = scaling.context;
   if (!traits.exitsWhenRemoved) return podFirstOnly;
   return whyReadded(scaling) ?? (settings.size?.removedMembersStayOut === true ? undefined : notConfirmed);
 }
 
-const field = 'spec.scaling.removedMembersStayOut';
-
 const podFirstOnly =
   'This store can remove a member only after its pod has stopped, and one of two voters has no quorum to do that.';
 
-const notConfirmed =
-  'Going from two voters to one loses quorum if a start script adds the removed member again. ' +
-  `If yours never does, set ${field} to true.`;
+const notConfirmed = sentences(
+  'Going from two voters to one loses quorum if a start script adds the removed member again.',
+  symptom({ kind: 'MembersMayComeBack', by: 'Default' }),
+);
 
 function exitsWhenRemoved(_: MemberStep, { context: { traits } }: ScalingContext): Refusal | undefined {
   return traits.exitsWhenRemoved ? undefined : blocked(podFirstOnly);
@@ -67,11 +68,14 @@ function notReadded(_: MemberStep, scaling: ScalingContext): Refusal | undefined
 }
 
 /** Observed behaviour overrides the spec. */
-function whyReadded(scaling: ScalingContext): string | undefined {
+function whyReadded(scaling: ScalingContext): Explanation | undefined {
   if (wasReadded(scaling))
-    return `A removed member added itself again when its pod restarted. Fix the start script, roll out the StatefulSet, and set ${field} to true.`;
+    return sentences(
+      'A removed member added itself again when its pod restarted.',
+      symptom({ kind: 'MembersMayComeBack', by: 'Observation' }),
+    );
   if (scaling.context.settings.size?.removedMembersStayOut !== false) return undefined;
-  return `${field} is false. Set it to true once no start script adds a removed member again.`;
+  return sentences('spec.scaling.removedMembersStayOut is false.', symptom({ kind: 'MembersMayComeBack', by: 'Spec' }));
 }
 
 /** If the second of two voters adds itself again and then stops, quorum is lost. */
@@ -87,7 +91,12 @@ function notRejectedTwice({ member }: MemberStep, { context: { facts, now } }: S
     ({ member: id, planned, result, finishedAt }) =>
       id === member.target.id && planned && result === 'NotRemoved' && finishedAt > from,
   );
-  return second && blocked(`Removing the member failed twice in the last hour. The store responded: ${second.answer}.`);
+  return (
+    second &&
+    blocked(
+      text`Removing the member failed twice in the last hour. The store responded: ${evidence('the store', second.answer)}.`,
+    )
+  );
 }
 
 /** Where a scale-down will stop short of `spec.replicas`. */
@@ -111,7 +120,7 @@ export function limitOf(scaling: ScalingContext): Limit | undefined {
   return undefined;
 }
 
-function whyVoterStays(ordinal: number, voters: number, scaling: ScalingContext): string | undefined {
+function whyVoterStays(ordinal: number, voters: number, scaling: ScalingContext): Explanation | undefined {
   const { minVoters } = scaling.context.settings;
   if (scaling.memberSet.protectedOrdinals.has(ordinal))
     return `Ordinal ${ordinal} is protected (spec.members[].protectedOrdinals).`;

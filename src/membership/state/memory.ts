@@ -1,9 +1,10 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Intent } from '../model/action.ts';
+import type { Explanation } from '../model/explanation.ts';
 import type { ClusterFacts } from '../model/observation.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
-import type { RemovalAttempt } from './removal-progress.ts';
 import type { Awake } from './awake.ts';
+import type { RemovalAttempt } from './removal-progress.ts';
 import type { SilenceTimers } from './silence-timers.ts';
 
 /**
@@ -28,7 +29,7 @@ export interface Memory {
   readonly receivers?: ReadonlyMap<string, number> | undefined;
   /** Why the last scaling step was refused, its target replicas, when it may be retried, and since when the store refuses it. */
   readonly refusedStep?:
-    | (RefusedRequest & { readonly to: number; readonly since?: number; readonly isLasting?: boolean })
+    | (RefusedRequest<Explanation> & { readonly to: number; readonly since?: number; readonly isLasting?: boolean })
     | undefined;
   /** The last request to add or promote a learner, and when it expires. `isOver` if it can no longer take effect. */
   readonly learnerChange?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
@@ -76,8 +77,8 @@ export interface Evacuation {
   readonly original: ReadonlySet<string> | undefined;
 }
 
-interface RefusedRequest {
-  readonly message: string;
+interface RefusedRequest<Words = string> {
+  readonly message: Words;
   /** The earliest time for a retry. */
   readonly until: number;
 }

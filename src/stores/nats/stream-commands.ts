@@ -1,6 +1,7 @@
 /** Commands of the `nats` CLI for one stream. Each is undefined if a name cannot be printed or pasted. */
-import { sh } from '../../api/shell.ts';
-import type { ReplicaGroup, UserCommand } from '../../membership/model/evidence.ts';
+import { isSubjectToken } from '../../api/advice/commands/data.ts';
+import type { ReplicaGroup } from '../../membership/model/evidence.ts';
+import type { UserCommand } from '../../membership/model/user-command.ts';
 import { displayName } from './names.ts';
 
 export interface StreamAddress {
@@ -10,11 +11,10 @@ export interface StreamAddress {
 
 /** Moves the stream off a member, from 2.15. Unlike the evacuation of a server, it is refused if no server can take it. */
 export function evacuateCommand({ account, stream }: StreamAddress): NonNullable<ReplicaGroup['moveCommand']> {
-  return (peer) => {
-    if (!isToken(stream)) return undefined;
-    const subject = `$JS.API.STREAM.PEER.EVACUATE.${stream}`;
-    return { text: sh`nats request ${subject} ${JSON.stringify({ peer })}`, user: userOf(account) };
-  };
+  return (peer) =>
+    isSubjectToken(stream)
+      ? { command: { kind: 'EvacuateStream', values: [stream, peer] }, user: userOf(account) }
+      : undefined;
 }
 
 /** Moves the stream off a running server, before 2.15. `serverNames` is by member ID. */
@@ -24,27 +24,14 @@ export function moveCommand(
 ): NonNullable<ReplicaGroup['moveCommand']> {
   return (member) => {
     const server = serverNames.get(member);
-    if (server === undefined || !isToken(account) || !isToken(stream)) return undefined;
-    const subject = `$JS.API.ACCOUNT.STREAM.MOVE.${account}.${stream}`;
-    const text = sh`nats request --inbox-prefix=_INBOX.raftcluster ${subject} ${JSON.stringify({ server })}`;
-    return { text, user: 'the system user' };
+    if (server === undefined || !isSubjectToken(account) || !isSubjectToken(stream)) return undefined;
+    return { command: { kind: 'MoveStream', values: [account, stream, server] }, user: 'the system user' };
   };
 }
 
-/** Without `--force`, the prompt would swallow the next pasted command. */
 export function limitsRetentionCommand({ account, stream }: StreamAddress): UserCommand | undefined {
-  if (!isToken(stream)) return undefined;
-  // The CLI reads `-name` as flags, and `@name` as a file of arguments.
-  const name = /^[-@]/.test(stream) ? ['--', stream] : [stream];
-  return { text: sh`nats stream edit --retention=limits --force ${name}`, user: userOf(account) };
-}
-
-/**
- * Whether the name is one visible token of a subject, and fits between the backticks of a message. The CLI expands `{{ }}`
- * in a subject.
- */
-function isToken(name: string): boolean {
-  return /^[\p{L}\p{M}\p{N}\p{P}\p{S}]{1,128}$/u.test(name) && !/[.*>`]|\{\{/.test(name);
+  if (!isSubjectToken(stream)) return undefined;
+  return { command: { kind: 'SetLimitsRetention', values: [stream] }, user: userOf(account) };
 }
 
 function userOf(account: string): string {

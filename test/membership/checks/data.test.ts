@@ -6,6 +6,7 @@ import { newMemory } from '../../../src/membership/state/memory.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';
 import { cluster, scaledDown } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
+import { explained } from '../explained.ts';
 import { accepted, departureOf, holding, placed, sharded } from '../sharded.ts';
 import { removed, settled } from './row.ts';
 
@@ -67,8 +68,9 @@ describe('accepted data loss', () => {
   });
 
   test('is not offered for a member whose pod exists', () => {
-    const context = withShards(settled(5)).context();
-    const messages = memberTargets(context).map((target) => dataSafe(target, context)?.message);
+    const world = withShards(settled(5));
+    const context = world.context();
+    const messages = memberTargets(context).map((target) => explained(dataSafe(target, context)?.message, world));
     expect(messages.at(-1)).toMatch(/^Removing arc-4 could destroy data/);
     expect(messages.at(-1)).not.toContain('acceptDataLoss');
   });

@@ -1,4 +1,3 @@
-import { describeMisnamed } from '../../../src/membership/checks/identity-checks.ts';
 import { expect, test } from '@jest/globals';
 
 import { cluster } from '../cluster.ts';
@@ -91,6 +90,8 @@ test('a StatefulSet that is being deleted is not reported as hibernating', () =>
 });
 
 test('an ID that ends in a process number gets the advice to use a fixed one', () => {
-  expect(describeMisnamed('arc-1', 'arc-1-9', '{pod}')).toContain('set the node ID of the store to the pod name');
-  expect(describeMisnamed('arc-1', 'arc-9', '{pod}')).not.toContain('node ID');
+  const messageFor = (memberId: string) =>
+    settled().responds('arc-1', { memberId }).reconcile().status.members?.at(-1)?.message;
+  expect(messageFor('arc-1-9')).toContain('set the node ID of the store to the pod name');
+  expect(messageFor('arc-9')).not.toContain('node ID');
 });

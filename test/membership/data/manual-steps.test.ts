@@ -1,46 +1,63 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { commandLine } from '../../../src/api/advice/command.ts';
+import { plainShell } from '../../../src/api/advice/commands/builder.ts';
+import { render } from '../../../src/api/advice/message.ts';
+import { sentences } from '../../../src/api/advice/text.ts';
+import { assess } from '../../../src/membership/assess/assess.ts';
 import { manualSteps } from '../../../src/membership/data/evacuation-checks.ts';
-import { referToList } from '../../../src/membership/data/manual-steps.ts';
+import { othersNeedUser } from '../../../src/membership/data/manual-steps.ts';
+import { explain } from '../../../src/membership/diagnose/explain.ts';
 import type { ReplicaGroup } from '../../../src/membership/model/evidence.ts';
+import type { UserCommand } from '../../../src/membership/model/user-command.ts';
+import type { Context } from '../../../src/membership/state/context.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';
+import type { Target } from '../../../src/membership/state/target.ts';
 import type { Cluster } from '../cluster.ts';
-import { conditionOf, listing, movable, moving, natsCluster, reports, stream } from '../replicated.ts';
+import { conditionOf, listing, movable, moveOf, moving, natsCluster, reports, stream } from '../replicated.ts';
 
-function withTarget<T>(
-  world: Cluster,
-  id: string,
-  use: (...inputs: Parameters<typeof manualSteps>) => T,
-): readonly T[] {
+function withTarget<T>(world: Cluster, id: string, use: (target: Target, context: Context) => T): readonly T[] {
   const context = world.context();
   return memberTargets(context).flatMap((target) => (target.id === id ? [use(target, context)] : []));
 }
 
+const listFor = (target: Target, context: Context) =>
+  render(explain(sentences(othersNeedUser(target, context)), assess(context)));
+
 describe('the commands that empty a member', () => {
   const plain = movable(stream('PLAIN', [4]));
   const odd = (name: string) => movable(stream(name, [4], { immovable: { cause: 'it is odd', remedy: 'Move it.' } }));
-  const command = { text: 'edit LOSSY', user: 'its owner' };
+  const command: UserCommand = { command: { kind: 'SetLimitsRetention', values: ['LOSSY'] }, user: 'its owner' };
   const lossy = movable(stream('LOSSY', [4], { immovable: { cause: '', remedy: '', losesData: true, command } }));
   const underWay = movable({ ...moving('M'), assigned: moving('M').members });
 
   test.each<[string, readonly ReplicaGroup[], boolean, readonly string[]]>([
-    ['leave the rest to the operator', [odd('A'), plain, odd('B')], true, ['move A arc-4', 'move B arc-4']],
-    ['move nothing while a move would lose data', [odd('A'), lossy], true, ['edit LOSSY']],
+    ['leave the rest to the operator', [odd('A'), plain, odd('B')], true, [moveOf('A'), moveOf('B')]],
+    [
+      'move nothing while a move would lose data',
+      [odd('A'), lossy],
+      true,
+      ['nats stream edit --retention=limits --force LOSSY'],
+    ],
     ['move nothing without room', [{ ...odd('A'), footprint: { storage: 'file', bytes: 91 } }], true, []],
     ['omit a name that no command can hold', [{ ...odd('A'), moveCommand: () => undefined }], true, []],
-    ['move everything where the store cannot evacuate', [plain], false, ['move PLAIN arc-4']],
+    ['move everything where the store cannot evacuate', [plain], false, [moveOf('PLAIN')]],
     ['wait for a move there', [plain, underWay], false, []],
     ['change nothing there if no move can follow', [{ ...lossy, moveCommand: () => undefined }], false, []],
   ])('%s', (_, groups, canEvacuate, expected) => {
     const world = reports(listing(natsCluster(5), groups), 0, { canEvacuate });
-    expect(withTarget(world, 'arc-4', manualSteps).map((steps) => steps.map(({ text }) => text))).toEqual([expected]);
+    expect(
+      withTarget(world, 'arc-4', manualSteps).map((steps) =>
+        steps.map(({ command: each }) => commandLine(each, plainShell)),
+      ),
+    ).toEqual([expected]);
   });
 
   test('stay whole in the status, however long the names are', () => {
     const groups = ['A', 'B', 'C'].map((letter) => odd(letter.repeat(115)));
     const world = listing(natsCluster(5).spec({ replicas: 4 }), groups);
     world.reconcile();
-    expect(conditionOf(world, 'Scaled')).toMatch(/`move A+ arc-4`\. For all .* --replicas=4`\.$/);
+    expect(conditionOf(world, 'Scaled')).toMatch(/\.A{115}' '{"peer":"arc-4"}'`\. For all .* --replicas=4`\.$/);
   });
 
   test.each([
@@ -48,7 +65,7 @@ describe('the commands that empty a member', () => {
     [4, 'arc-4', /`kubectl raft status sts\/arc -n \S+ -o wide`\.$/],
     [5, 'elsewhere', /^$/],
   ])('are listed by the plugin, with %d pods for %s', (replicas, id, expected) =>
-    expect(withTarget(natsCluster(replicas).member('elsewhere'), id, referToList)).toEqual([
+    expect(withTarget(natsCluster(replicas).member('elsewhere'), id, listFor)).toEqual([
       expect.stringMatching(expected),
     ]),
   );
@@ -74,9 +91,9 @@ describe('a scale-down that is blocked for room', () => {
 
   test('offers the largest move that fits wherever it lands', () => {
     const start = 'Or move replicas one at a time, until the rest fits. As its owner, run';
-    expect(offer([...half, small, large])).toBe(`${start} \`move B arc-4\`.`);
-    expect(offer([...filled(56, 50, 50, 50), small, large])).toBe(`${start} \`move A arc-4\`.`);
-    expect(offer([...half, small, { ...large, immovable }])).toBe(`${start} \`move A arc-4\`.`);
+    expect(offer([...half, small, large])).toBe(`${start} \`${moveOf('B')}\`.`);
+    expect(offer([...filled(56, 50, 50, 50), small, large])).toBe(`${start} \`${moveOf('A')}\`.`);
+    expect(offer([...half, small, { ...large, immovable }])).toBe(`${start} \`${moveOf('A')}\`.`);
   });
 
   test('offers no move while another is in progress', () =>

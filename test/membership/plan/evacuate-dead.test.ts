@@ -2,8 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 
 import { limits } from '../../../src/api/limits.ts';
 import { evacuationChecks, nounOf } from '../../../src/membership/data/evacuation-checks.ts';
-import { intentOf } from '../../../src/membership/model/action.ts';
 import { evacuationDueAt } from '../../../src/membership/data/evacuations.ts';
+import { intentOf } from '../../../src/membership/model/action.ts';
 import { memberTargets } from '../../../src/membership/state/target.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
@@ -108,7 +108,7 @@ describe('each evacuation check', () => {
           stream('OTHER', [4], { immovable: { cause: 'it is new', remedy: '' } }),
           stream('ELSEWHERE', [0], { immovable: { cause: 'it is odd', remedy: '' } }),
         ]),
-      /Blocked .*Cannot move APP\/ORDERS: it is odd\. Move it\. As its owner, run `move APP\/ORDERS arc-4`\./,
+      /Blocked .*Cannot move APP\/ORDERS: it is odd\. Move it\. As its owner, run `nats request \S+\.APP\/ORDERS' '{"peer":"arc-4"}'`\./,
     ],
     [
       'allMovable',

@@ -1,8 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { Cluster } from '../cluster.ts';
-import { applyStepDown, scaledText, removeLiveMember } from './scaling-clusters.ts';
+import { explained } from '../explained.ts';
 import { addingMembers, change, addLearner, starts, urlOf } from './learner-clusters.ts';
+import { applyStepDown, scaledText, removeLiveMember } from './scaling-clusters.ts';
 
 /** The next action. */
 function next(world: Cluster): string | undefined {
@@ -142,9 +143,7 @@ describe('a pod that never starts', () => {
     applyStepDown(world);
     world.pvcs.set('data-arc-3', { createdAt: 0 });
     const { learner } = world.reconcile();
-    expect(learner).toMatchObject({
-      preflight: { oldData: { message: expect.stringMatching(/kubectl delete pvc data-arc-3/) } },
-    });
+    expect(explained(learner?.preflight.oldData?.message, world)).toMatch(/kubectl delete pvc data-arc-3/);
   });
 
   test('is Stalled from its second attempt on, although the operator keeps trying', () => {

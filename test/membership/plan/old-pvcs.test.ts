@@ -3,6 +3,8 @@ import { expect, test } from '@jest/globals';
 import type { SetFacts } from '../../../src/membership/model/observation.ts';
 import { templateCanJoin } from '../../../src/membership/plan/actions/scale-up.ts';
 import type { ScalingContext } from '../../../src/membership/plan/step/context.ts';
+import type { Cluster } from '../cluster.ts';
+import { explained } from '../explained.ts';
 import { bootstraps, scaledBackUp } from '../rejoining.ts';
 import { scaledText } from './scaling-clusters.ts';
 
@@ -13,26 +15,29 @@ function growing(set: Partial<SetFacts> = {}) {
   return world.after(60_000);
 }
 
+const oldPvcsIn = (world: Cluster) => explained(world.reconcile().step?.oldData?.message, world);
+
 const backUp = /^Pod etcd-3 would start on an existing PVC.* Back the volume up/;
 
 test('the next pod waits for its PVC, which is named for deletion if it predates the removal', () => {
-  expect(growing().reconcile().step?.oldData).toEqual({
-    claims: ['data-etcd-3'],
-    message: 'Pod etcd-3 cannot start on the data of its removed member. Run `kubectl delete pvc data-etcd-3 -n db`.',
-  });
+  const world = growing();
+  expect(world.reconcile().step?.oldData?.claims).toEqual(['data-etcd-3']);
+  expect(oldPvcsIn(world)).toBe(
+    'Pod etcd-3 cannot start on the data of its removed member. Run `kubectl delete pvc data-etcd-3 -n db`.',
+  );
 });
 
 test('a PVC that is newer than the removal needs a backup, as does one whose member the operator did not remove', () => {
   const world = growing();
   world.pvcs.set('data-etcd-3', { createdAt: world.wall });
-  expect(world.reconcile().step?.oldData?.message).toMatch(backUp);
+  expect(oldPvcsIn(world)).toMatch(backUp);
   world.pvcs.set('data-etcd-3', { createdAt: 0 });
   world.status = { ...world.status, removals: [] };
-  expect(world.reconcile().step?.oldData?.message).toMatch(backUp);
+  expect(oldPvcsIn(world)).toMatch(backUp);
 });
 
 test('an unknown start-up is mentioned before the PVC', () => {
-  expect(growing({ startup: undefined }).reconcile().step?.oldData?.message).toMatch(/does not show how.*data-etcd-3/);
+  expect(oldPvcsIn(growing({ startup: undefined }))).toMatch(/does not show how.*data-etcd-3/);
 });
 
 test('no PVC has to be deleted if the start script replaces the data', () => {

@@ -47,9 +47,13 @@ describe('a planned step on a version that cannot evacuate', () => {
     [
       'gives the command for the first stream',
       [first, second],
-      /run `move APP\/ORDERS arc-4`\. For all .* --replicas=4`\.$/,
+      /run `nats request \S+\.APP\/ORDERS' '{"peer":"arc-4"}'`\. For all .* --replicas=4`\.$/,
     ],
-    ['refers to no list for the last stream', [second], /As its owner, run `move APP\/AUDIT arc-4`\.$/],
+    [
+      'refers to no list for the last stream',
+      [second],
+      /As its owner, run `nats request \S+\.APP\/AUDIT' '{"peer":"arc-4"}'`\.$/,
+    ],
     ['waits for a move in progress', [second, underWay], /^[^`]*Waiting for APP\/ORDERS to finish moving\.$/],
     [
       'gives none for a name that no command can hold',

@@ -2,6 +2,9 @@ import { execFileSync } from 'node:child_process';
 
 import { expect, test } from '@jest/globals';
 
+import { commandLine, restoreCommand } from '../../../src/api/advice/command.ts';
+import { plainShell } from '../../../src/api/advice/commands/builder.ts';
+import type { UserCommand } from '../../../src/membership/model/user-command.ts';
 import { evacuateCommand, limitsRetentionCommand, moveCommand } from '../../../src/stores/nats/stream-commands.ts';
 
 function commandsFor(stream: string, account = '$G') {
@@ -9,6 +12,8 @@ function commandsFor(stream: string, account = '$G') {
   const move = moveCommand(address, new Map([['ID', 'nats-1']]));
   return [evacuateCommand(address)('ID'), move('ID'), limitsRetentionCommand(address)];
 }
+
+const lineOf = (found: UserCommand | undefined) => found && commandLine(found.command, plainShell);
 
 /** The arguments that the CLI gets from a shell. */
 function argumentsOf(command = ''): readonly string[] {
@@ -18,7 +23,7 @@ function argumentsOf(command = ''): readonly string[] {
 }
 
 test.each(['$MQTT_msgs', "a';$(b)", '{member}', 'заказы', 'a'.repeat(128)])('%s reaches the CLI unchanged', (name) =>
-  expect(commandsFor(name).map((command) => argumentsOf(command?.text))).toEqual([
+  expect(commandsFor(name).map((command) => argumentsOf(lineOf(command)))).toEqual([
     ['request', `$JS.API.STREAM.PEER.EVACUATE.${name}`, '{"peer":"ID"}'],
     ['request', '--inbox-prefix=_INBOX.raftcluster', `$JS.API.ACCOUNT.STREAM.MOVE.$G.${name}`, '{"server":"nats-1"}'],
     ['stream', 'edit', '--retention=limits', '--force', name],
@@ -26,7 +31,7 @@ test.each(['$MQTT_msgs', "a';$(b)", '{member}', 'заказы', 'a'.repeat(128)]
 );
 
 test.each(['-f', '@file'])('%s is passed as a name', (name) =>
-  expect(commandsFor(name)[2]?.text).toBe(`nats stream edit --retention=limits --force -- ${name}`),
+  expect(lineOf(commandsFor(name)[2])).toBe(`nats stream edit --retention=limits --force -- ${name}`),
 );
 
 test.each(['a.b', '*', '>', 'a b', 'a\u001b', '\u202e', 'a`b', '{{ID}}', 'a'.repeat(129)])(
@@ -36,6 +41,12 @@ test.each(['a.b', '*', '>', 'a b', 'a\u001b', '\u202e', 'a`b', '{{ID}}', 'a'.rep
     expect(commandsFor('S', name)[1]).toBeUndefined();
   },
 );
+
+test('a status cannot name a subject of its own', () => {
+  const stored = (stream: string) => ({ kind: 'EvacuateStream', values: [stream, 'ID'] });
+  expect(restoreCommand(stored('S'))).toEqual(stored('S'));
+  expect(restoreCommand(stored('S.other'))).toBeUndefined();
+});
 
 test('each command names its login', () => {
   const usersIn = (account: string) => commandsFor('S', account).map((command) => command?.user);

@@ -1,5 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { commandLine } from '../../../src/api/advice/command.ts';
+import { plainShell } from '../../../src/api/advice/commands/builder.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
 import { readReplicas } from '../../../src/stores/nats/replicas.ts';
@@ -40,9 +42,11 @@ describe.each(allVersions)('recorded on %s', (version) => {
       hidden: { names: ['OTHER/R1'] },
     });
     const [group] = placement.kind === 'known' ? placement.groups : [];
-    expect(['nats-2', 'nats-3'].map((server) => group?.moveCommand?.(peerIdOf(server))?.text)).toEqual(
-      version === '2.15.3' ? [evacuate('nats-2'), evacuate('nats-3')] : [move('nats-2'), undefined],
-    );
+    expect(
+      ['nats-2', 'nats-3']
+        .map((server) => group?.moveCommand?.(peerIdOf(server)))
+        .map((move) => move && commandLine(move.command, plainShell)),
+    ).toEqual(version === '2.15.3' ? [evacuate('nats-2'), evacuate('nats-3')] : [move('nats-2'), undefined]);
   });
 
   test('a server without quorum has no leader and lists nothing', async () => {

@@ -28,6 +28,7 @@ export const inspectCommands = {
     named('namespace', 'pods'),
     ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} --previous`,
   ),
+  ReadLogs: stored('Reads', named('namespace'), () => undefined),
   ListPvcs: stored('Reads', named('namespace'), ({ namespace }, { kubectl }) => kubectl`get pvc -n ${namespace}`),
   FollowRollout: stored(
     'Reads',

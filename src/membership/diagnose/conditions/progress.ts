@@ -1,24 +1,25 @@
-import type { Draft } from '../explain.ts';
-import { text } from '../../../api/advice/text.ts';
-import { describePending, harmfulRequest } from '../../assess/late-removal.ts';
-import { conflictIn, describeMisnamed } from '../../checks/identity-checks.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import type { StalledReason } from '../../../api/stalled-reasons.ts';
+import { labelOf } from '../../../api/text.ts';
+import type { Assessment } from '../../assess/assessment.ts';
+import { describePending, harmfulRequest } from '../../assess/late-removal.ts';
+import { describeVerdict } from '../../assess/member-assessment.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
+import { conflictIn, describeMisnamed } from '../../checks/identity-checks.ts';
 import { cannotRemoveMessages } from '../../checks/store-checks.ts';
-import { ordinalIn } from '../../views/responses.ts';
-import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
-import { lockoutAdvice } from '../pods/quorum.ts';
-import type { Reported, Results } from './results.ts';
-import { storeAlarm } from './store-alarm.ts';
+import type { Verdict } from '../../model/check.ts';
+import { knownMembers, labelIn } from '../../model/identity.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
 import { isVerified } from '../../state/removal-progress.ts';
 import type { InFlight } from '../../state/removal-progress.ts';
-import type { Verdict } from '../../model/check.ts';
-import { describeVerdict } from '../../assess/member-assessment.ts';
-import { knownMembers, labelIn } from '../../model/identity.ts';
-import { labelOf } from '../../../api/text.ts';
-import type { Assessment } from '../../assess/assessment.ts';
+import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
+import { ordinalIn } from '../../views/responses.ts';
+import { inWords } from '../advice/in-words.ts';
+import type { Draft } from '../explain.ts';
+import { lockoutAdvice } from '../pods/quorum.ts';
+import type { Reported, Results } from './results.ts';
+import { storeAlarm } from './store-alarm.ts';
 
 /**
  * True if a check blocks a member that should be removed, or that cannot be assessed. A member with a desired pod
@@ -40,7 +41,7 @@ export const stallAfter = 600_000;
 
 /** A problem that neither time nor a returning pod resolves. A user must change something. */
 export function stall(context: Context): Reported | undefined {
-  const { facts, settings, memory, now, traits } = context;
+  const { facts, settings, memory, now } = context;
   const conflict = conflictIn(facts, settings);
   if (conflict !== undefined) return stalled('TargetConflict', conflict);
   const alarm = storeAlarm(context);
@@ -53,7 +54,7 @@ export function stall(context: Context): Reported | undefined {
   if (facts.mayRemove === 'forbidden' && reportedUnsupportedIn(context.raft) === undefined) {
     return stalled(
       'AdminForbidden',
-      text`${cannotRemoveMessages.forbidden(traits, settings.store)} ${lockoutAdvice(facts, settings)}`,
+      text`${cannotRemoveMessages.forbidden(settings.store)} ${lockoutAdvice(facts, settings)}`,
     );
   }
   const misnamed = misnamedSet(context) ?? renamedVoter(context);
@@ -63,8 +64,10 @@ export function stall(context: Context): Reported | undefined {
   const [id, { count }] = failing;
   return stalled(
     'RemovalUnconfirmed',
-    `The removal of ${labelIn(context.raft.configuration, id)} was attempted ${count} times and never took ` +
-      'effect. Check the logs of the leader.',
+    sentences(
+      `The removal of ${labelIn(context.raft.configuration, id)} was attempted ${count} times and never took effect.`,
+      inWords('ReadLogs', { context }, 'Check the logs of the leader'),
+    ),
   );
 }
 
@@ -75,7 +78,7 @@ export function whyRemovalsAreUnsupported({ raft, facts, traits }: Context): str
 }
 
 /** Reports a wrong template: pods of the StatefulSet respond, but none with the expected ID. */
-function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: Context): string | undefined {
+function misnamedSet({ settings: { statefulSets }, raft: { views, misnamed } }: Context): Draft | undefined {
   for (const { set, template } of statefulSets) {
     const stranger = misnamed.find(({ pod }) => ordinalIn(set, pod) !== undefined);
     const isConfirmed = views.some(({ pod }) => ordinalIn(set, pod) !== undefined);

@@ -1,13 +1,15 @@
+import { sentences } from '../../../api/advice/text.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';
+import { symptom } from '../../model/explanation.ts';
+import { peerUrlOf } from '../../model/peer-address.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
+import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
 import { blocked } from '../step/context.ts';
 import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
-import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
-import { oldPvcs, scaleUpChecks } from './scale-up.ts';
-import { peerUrlOf } from '../../model/peer-address.ts';
 import { withLearnerChange } from '../step/record.ts';
+import { oldPvcs, scaleUpChecks } from './scale-up.ts';
 
 export interface LearnerStep extends Step {
   readonly pod: string;
@@ -45,7 +47,12 @@ export function planAddLearner(step: LearnerStep, leader: PodView, scaling: Scal
 
 function peerUrlKnown({ pod }: LearnerStep, scaling: ScalingContext): Refusal | undefined {
   if (peerUrlIn(pod, scaling) !== undefined) return undefined;
-  return blocked(`The peer URL of ${pod} cannot be derived from those of the other members. Add its member manually.`);
+  return blocked(
+    sentences(
+      `The peer URL of ${pod} cannot be derived from those of the other members.`,
+      symptom({ kind: 'CannotAddMember', pod, cause: 'PeerUrlUnknown' }),
+    ),
+  );
 }
 
 function peerUrlIn(pod: string, { set, context: { raft, settings } }: ScalingContext): string | undefined {

@@ -1,11 +1,11 @@
 import { sentences } from '../../../api/advice/text.ts';
-import { sh } from '../../../api/shell.ts';
-import { firstFailure } from '../../model/check.ts';
 import { hourlyLimit } from '../../checks/pace-checks.ts';
+import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';
+import { symptom } from '../../model/explanation.ts';
+import { leaderVerified, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { blocked, lastPodOf } from '../step/context.ts';
 import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
-import { leaderVerified, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { awaitingStart } from './promote-learner.ts';
 import { ofMember, removableChecks, removalIn } from './remove-live-member.ts';
 
@@ -39,13 +39,13 @@ function lastPod(step: MemberStep, { set }: ScalingContext): Refusal | undefined
 
 /** The operator keeps retrying, but from the second attempt on it reports that the pod needs attention. */
 function startOverdue(step: MemberStep, { context }: ScalingContext): Refusal | undefined {
-  const { facts, settings, memory, now } = context;
+  const { facts, memory, now } = context;
   const { id, pod } = step.member.target;
   const until = Number(memory.unstartedLearners.get(id)) + startTimeout;
   if (now.monotonic >= until) return undefined;
   const refusal = awaitingStart(step, until);
   const earlier = facts.cluster.status.removals?.findLast((removal) => removal.pod === pod);
   if (!earlier?.planned || earlier.suffrage !== 'Nonvoter') return refusal;
-  const remedy = `Its pod already failed to start once. Find out why: ${sh`kubectl describe pod ${String(pod)} -n ${settings.namespace}`}`;
-  return blocked(sentences(refusal.message, remedy), until);
+  const found = symptom({ kind: 'LearnerNeverStarts', pod: String(pod) });
+  return blocked(sentences(refusal.message, 'Its pod already failed to start once.', found), until);
 }

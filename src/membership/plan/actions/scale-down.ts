@@ -1,16 +1,16 @@
-import type { Explanation } from '../../model/explanation.ts';
 import { sentences } from '../../../api/advice/text.ts';
-import { sh } from '../../../api/shell.ts';
 import { labelOf } from '../../../api/text.ts';
 import { minSafeReplicas as limitByMargin, safeMargin } from '../../assess/min-safe-replicas.ts';
 import { dataPolicyOf } from '../../data/policies.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';
+import { symptom } from '../../model/explanation.ts';
+import type { Explanation } from '../../model/explanation.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
+import { allLive, stepDownChecks } from '../step/checks.ts';
 import { blocked, lastMember, lastPodOf, waiting } from '../step/context.ts';
 import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
-import { allLive, stepDownChecks } from '../step/checks.ts';
 import { stepTo } from '../step/record.ts';
 import { planStepEvacuation } from './evacuate.ts';
 
@@ -96,10 +96,10 @@ function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
   if (margin && step.to >= limitByMargin(set, memberSet, margin, settings.namespace)) return undefined;
   const isRefused = settings.isGuarded && minSafeReplicas(step, scaling) !== undefined;
   const pod = lastPodOf(set);
-  const scale = sh`\`kubectl scale statefulset/${set.name} -n ${settings.namespace} --replicas=${step.to}\``;
-  const message =
-    `Pod ${pod} has not joined the cluster. If it adds itself while it is being deleted, quorum is lost. ` +
-    `If it cannot add itself, ${isRefused ? `set spec.scaleDownGuard to Warn, run ${scale}, and set Enforce again` : `run ${scale}`}.`;
+  const message = sentences(
+    `Pod ${pod} has not joined the cluster. If it adds itself while it is being deleted, quorum is lost.`,
+    symptom({ kind: 'LastPodMayJoin', size: { statefulSet: set.name, replicas: step.to }, isGuarded: isRefused }),
+  );
   const found = facts.pods.get(pod);
   return typeof found === 'object' && found.crashLooping ? blocked(message) : waiting(message);
 }

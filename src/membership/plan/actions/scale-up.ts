@@ -1,13 +1,11 @@
-import { sh } from '../../../api/shell.ts';
-import { overrideFor } from '../../assess/deletion-guard.ts';
+import { sentences } from '../../../api/advice/text.ts';
 import { memberNameOf, templateProblem, unknownStartup } from '../../assess/rejoining.ts';
-import { ageOf, lastRemovalIn, oldDataGuide } from '../../assess/storage.ts';
+import { ageOf, lastRemovalIn } from '../../assess/storage.ts';
+import type { OldPvcs } from '../../model/action.ts';
 import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';
-import type { OldPvcs } from '../../model/action.ts';
+import { symptom } from '../../model/explanation.ts';
 import { pvcsOf } from '../../views/volumes.ts';
-import { blocked, nextPodOf } from '../step/context.ts';
-import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
 import {
   allLive,
   leaderVerified,
@@ -16,6 +14,8 @@ import {
   quorumAfterJoin,
   stabilityChecks,
 } from '../step/checks.ts';
+import { blocked, nextPodOf } from '../step/context.ts';
+import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
 import { stepTo } from '../step/record.ts';
 
 export const scaleUpChecks = [
@@ -41,16 +41,17 @@ export function planScaleUp(scaling: ScalingContext): Outcome {
 
 /** The PVCs that must be gone before the next pod is created. They are named for deletion only if that loses nothing. */
 export function oldPvcs({ set, context }: ScalingContext): OldPvcs | undefined {
-  const { facts, settings, traits } = context;
+  const { facts, traits } = context;
   if (traits.rejoins || set.claims.length === 0 || set.startup?.kind === 'repairsItself') return undefined;
   const pod = nextPodOf(set);
   const claims = pvcsOf(set, pod);
   const removal = lastRemovalIn(pod, facts);
-  const message =
-    removal && ageOf(claims, removal, facts) === 'older'
-      ? `Pod ${pod} cannot start on the data of its removed member. Run \`${overrideFor('pvc', claims, context)}${sh`kubectl delete pvc ${claims} -n ${settings.namespace}`}\`.`
-      : `Pod ${pod} would start on an existing PVC, which may hold writes that the cluster does not have. Back the volume up before you replace it (${oldDataGuide}).`;
-  return { claims, message: [unknownStartup(set, { traits }), message].filter(Boolean).join(' ') };
+  const isOfRemovedMember = removal !== undefined && ageOf(claims, removal, facts) === 'older';
+  const state = isOfRemovedMember
+    ? `Pod ${pod} cannot start on the data of its removed member.`
+    : `Pod ${pod} would start on an existing PVC, which may hold writes that the cluster does not have.`;
+  const found = symptom({ kind: 'OldPvcs', pod, pvcs: claims, isOfRemovedMember });
+  return { claims, message: sentences(unknownStartup(set, { traits }), state, found) };
 }
 
 /** The next pod must be able to join with an empty volume, unless it is still a member and returns on its data. */

@@ -1,18 +1,18 @@
 import { sentences, text } from '../../../api/advice/text.ts';
-import { sh } from '../../../api/shell.ts';
-import { overrideFor } from '../../assess/deletion-guard.ts';
 import { labelOf } from '../../../api/text.ts';
 import { describePending, harmfulRequest } from '../../assess/late-removal.ts';
 import { describeVerdict } from '../../assess/member-assessment.ts';
 import { isExpectedBack } from '../../assess/member-liveness.ts';
 import { isShrinking, knownSet, rollingIn } from '../../assess/min-safe-replicas.ts';
-import { dataPolicyOf } from '../../data/policies.ts';
-import { versionRemoves } from '../../data/replica-risk.ts';
-import type { Refusal } from '../../model/check.ts';
 import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { conflictIn } from '../../checks/identity-checks.ts';
 import { hourlyLimit, waitForInFlight } from '../../checks/pace-checks.ts';
 import { leaderAccepts } from '../../checks/store-checks.ts';
+import { dataPolicyOf } from '../../data/policies.ts';
+import { versionRemoves } from '../../data/replica-risk.ts';
+import type { Refusal } from '../../model/check.ts';
+import { symptom } from '../../model/explanation.ts';
+import type { Explanation } from '../../model/explanation.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
@@ -44,7 +44,7 @@ function notDeleting(_: Step, { context: { facts } }: ScalingContext): Refusal |
 function automatic(_: Step, { context: { settings } }: ScalingContext): Refusal | undefined {
   return settings.automatic
     ? undefined
-    : blocked('spec.removal.mode is Observe. Set it to Automatic to allow scaling.');
+    : blocked(sentences('spec.removal.mode is Observe.', symptom({ kind: 'ScalingObserved' })));
 }
 
 /** The API server or the store did not refuse this step a moment ago. */
@@ -95,7 +95,8 @@ function notAccepted({ name }: SetFacts, { set, assessments, context }: ScalingC
     assessments.every((member) => member.target.pod !== pod || member.suffrage !== 'Voter'),
   );
   const isStuck = name === set.name && context.settings.size?.addsMembers === true && outside !== undefined;
-  return isStuck ? blocked(`${message} Make pod ${outside} a voter yourself.`) : waiting(message);
+  if (!isStuck) return waiting(message);
+  return blocked(sentences(message, symptom({ kind: 'CannotAddMember', pod: outside, cause: 'SetRecreated' })));
 }
 
 /** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
@@ -111,18 +112,18 @@ function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined 
     const unblocksRollout =
       lastPodOf(set) === leavingPod(facts, settings) || (set === scaling.set && to === set.replicas);
     const isRolling = rollingIn(set, facts, settings) > 0 && !unblocksRollout;
-    const guarded = isRolling && settings.disruptionGuard?.rollouts === true ? seeGuard : '';
+    const guarded = isRolling && settings.disruptionGuard?.rollouts === true && seeGuard;
     if (!isSeen || isShrinking(set, facts.pods) || isRolling)
-      return waiting(`StatefulSet ${set.name} is still being updated.${guarded}${stuckSurplus(set, scaling)}`);
+      return waiting(sentences(`StatefulSet ${set.name} is still being updated.`, guarded, stuckSurplus(set, scaling)));
   }
   return undefined;
 }
 
-const seeGuard = ' The DisruptionGuarded condition says what its rollout waits for.';
+const seeGuard = 'The DisruptionGuarded condition says what its rollout waits for.';
 
 /** With OrderedReady, a pod that can never join keeps the next one from being deleted. Empty if either is a member. */
-function stuckSurplus(set: SetFacts, { assessments, context }: ScalingContext): string {
-  const { facts, settings, state } = context;
+function stuckSurplus(set: SetFacts, { assessments, context }: ScalingContext): Explanation {
+  const { facts, state } = context;
   const [last, surplus] = [lastPodOf(set), nextPodOf(set)];
   const isLeftOut = (name: string) => {
     const pod = facts.pods.get(name);
@@ -130,9 +131,9 @@ function stuckSurplus(set: SetFacts, { assessments, context }: ScalingContext): 
     return isUnready && assessments.every(({ target }) => target.pod !== name);
   };
   if (set.isParallel === true || !state.committed || !isLeftOut(last) || !isLeftOut(surplus)) return '';
-  return (
-    ` With OrderedReady, pod ${surplus} is not deleted while pod ${last} is not Ready. Neither is a member. ` +
-    `To continue, run \`${overrideFor('pod', [surplus], context)}${sh`kubectl delete pod ${surplus} -n ${settings.namespace}`}\`.`
+  return sentences(
+    `With OrderedReady, pod ${surplus} is not deleted while pod ${last} is not Ready. Neither is a member.`,
+    symptom({ kind: 'SurplusPodStuck', pod: surplus }),
   );
 }
 
@@ -221,12 +222,7 @@ export function noLateRemoval(_: Step, { context }: ScalingContext): Refusal | u
 function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   const risk = member && dataPolicyOf(scaling.context).scaleDownRisk(member.target, scaling.context);
-  if (risk === undefined) return undefined;
-  const override = scaling.context.settings.isGuarded ? 'set spec.scaleDownGuard to Warn, ' : '';
-  return blocked(
-    `${risk} Move its replicas to other members first. ` +
-      `To accept the loss instead, ${override}scale the StatefulSet itself and follow any DataAtRisk message.`,
-  );
+  return risk === undefined ? undefined : blocked(sentences(risk, symptom({ kind: 'LastPodHoldsData' })));
 }
 
 /**

@@ -1,10 +1,11 @@
+import { sentences } from '../../../api/advice/text.ts';
 import { counted } from '../../../api/text.ts';
-import { requestCommand } from '../../../api/annotations.ts';
-import type { Context } from '../../state/context.ts';
+import { symptom } from '../../model/explanation.ts';
 import { knownMembers, podOrdinalOf } from '../../model/identity.ts';
 import type { SetFacts } from '../../model/observation.ts';
-import { quorumOf } from '../../views/quorum.ts';
 import type { ConditionReport, ScalingRecord } from '../../model/records.ts';
+import type { Context } from '../../state/context.ts';
+import { quorumOf } from '../../views/quorum.ts';
 
 /**
  * Records which other tool keeps setting the replicas of this StatefulSet. Managed fields no longer show that once the
@@ -38,11 +39,11 @@ export function contestOf(
   });
   const needed = quorumOf(voters.length);
   if (left.length >= needed) return undefined;
-  const message =
-    `${nameOf(manager)} previously scaled StatefulSet ${set.name} to ${counted(replicas, 'replica')} and may do so again in one step. ` +
-    `That would leave ${left.length} of ${voters.length} voters, and quorum needs ${needed}. Install the scale-down guard ` +
-    'and set spec.scaleDownGuard to Enforce, or configure that tool with the value of spec.replicas and run: ' +
-    requestCommand(facts.cluster, settings.namespace);
+  const message = sentences(
+    `${nameOf(manager)} previously scaled StatefulSet ${set.name} to ${counted(replicas, 'replica')} and may do so again in one step.`,
+    `That would leave ${left.length} of ${voters.length} voters, and quorum needs ${needed}.`,
+    symptom({ kind: 'SizeContested' }),
+  );
   return { status: 'True', reason: 'SizeOwnedElsewhere', message };
 }
 
