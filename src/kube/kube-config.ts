@@ -51,7 +51,8 @@ export async function connect(flags: Overrides, launcher: Launcher, serviceAccou
   try {
     return await open(flags, launcher, serviceAccount);
   } catch (error) {
-    throw error instanceof KubeconfigError ? new Error(`Cannot load the kubeconfig: ${error.message}`) : error;
+    if (!(error instanceof KubeconfigError)) throw error;
+    throw new KubeconfigError(`Cannot load the kubeconfig: ${error.message}`, error.missing);
   }
 }
 

@@ -44,10 +44,9 @@ test.each([
   expect(await fromPods((await deleting(pvc, forbidden)).session)).toBe('healthy'),
 );
 
-test('check reports it once', async () => {
+test('check reports it', async () => {
   const { api } = (await deleting('data-db-0')).session;
-  const found = await checkPvcs(api, raftCluster, new Set(['data-db-0']), []);
+  const found = await checkPvcs(api, raftCluster, new Set(['data-db-0']));
   expect(found).toMatchObject([{ check: 'RaftCluster demo/db, PVCs', verdict: 'findings', message: warning }]);
-  expect(await checkPvcs(api, raftCluster, new Set(['data-db-0']), found)).toEqual([]);
-  expect(await checkPvcs(api, raftCluster, new Set(['other']), [])).toEqual([]);
+  expect(await checkPvcs(api, raftCluster, new Set(['other']))).toEqual([]);
 });

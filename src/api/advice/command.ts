@@ -6,7 +6,8 @@ import { etcdCommands } from './commands/etcd.ts';
 import { guardCommands } from './commands/guards.ts';
 import { inspectCommands } from './commands/inspect.ts';
 import { memberCommands } from './commands/members.ts';
-import { pluginCommands } from './commands/plugin.ts';
+import { installationCommands } from './commands/plugin/installation.ts';
+import { usageCommands } from './commands/plugin/usage.ts';
 import { policyCommands } from './commands/policies.ts';
 import { repairCommands } from './commands/repairs.ts';
 import { reportCommands } from './commands/report.ts';
@@ -23,7 +24,8 @@ const builders = {
   ...specCommands,
   ...dataCommands,
   ...accessCommands,
-  ...pluginCommands,
+  ...usageCommands,
+  ...installationCommands,
   ...policyCommands,
   ...reportCommands,
 } as const;

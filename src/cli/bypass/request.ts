@@ -1,10 +1,12 @@
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { bypassKey } from '../../api/disruption-guard.ts';
-import { sh } from '../../api/shell.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { CommandError, wordsOf, Refusal } from '../io/outcome.ts';
+import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { readCluster, readSet, reportOn } from './rollouts.ts';
@@ -37,10 +39,10 @@ export async function requestBypass(
       if (clock.now().monotonic >= deadline) throw new CommandError(whyUnrecorded(cluster, namespace));
     }
   } catch (error) {
-    const cause = interrupted?.aborted === true ? 'Interrupted.' : wordsOf(error);
+    const cause = interrupted?.aborted === true ? 'Interrupted.' : messageOf(error);
     const leftovers = (await Promise.all(sets.map(async (set) => withdraw(session, set, request)))).flat();
-    if (leftovers.length > 0) throw new CommandError([cause, ...leftovers].join(' '));
-    const message = `The bypass was cancelled. ${cause}`;
+    if (leftovers.length > 0) throw new CommandError(sentences(cause, ...leftovers));
+    const message = text`The bypass was cancelled. ${cause}`;
     throw error instanceof Refusal ? new Refusal(message) : new CommandError(message);
   }
 }
@@ -52,15 +54,16 @@ async function unchanged(session: Session, { name, uid, generation }: CachedSet)
   throw new Refusal(`StatefulSet ${name} has changed since its rollout was checked. Run the command again.`);
 }
 
-function whyUnrecorded({ status }: StoredCluster, namespace: string): string {
+function whyUnrecorded({ status }: StoredCluster, namespace: string): Message {
   const cause = status.disruptionGuard?.rollouts
     ? 'it may be down, or unable to write the status'
     : 'it may be down or older than this plugin, or the CRD was not upgraded';
-  return `The operator did not record it in time: ${cause}. Run \`${sh`kubectl raft check -n ${namespace}`}\`.`;
+  const check = step({ kind: 'CheckInstallation', namespace }, { lead: 'Run' });
+  return text`The operator did not record it in time: ${cause}. ${check}`;
 }
 
 /** Returns what the user has to do if that fails. Another client's request stays. */
-async function withdraw(session: Session, { name, namespace }: CachedSet, request: string): Promise<string | []> {
+async function withdraw(session: Session, { name, namespace }: CachedSet, request: string): Promise<Message | []> {
   try {
     await retryConflicts(async () => {
       const current = await readSet(session, name);
@@ -68,8 +71,8 @@ async function withdraw(session: Session, { name, namespace }: CachedSet, reques
     });
     return [];
   } catch (error) {
-    const command = sh`kubectl annotate sts/${name} -n ${namespace} ${bypassKey}-`;
-    return `The request could not be removed (${wordsOf(error)}), and may apply to a later revision. Run \`${command}\`.`;
+    const byHand = step({ kind: 'WithdrawBypass', namespace, statefulSet: name }, { lead: 'Run' });
+    return text`The request could not be removed (${messageOf(error)}), and may apply to a later revision. ${byHand}`;
   }
 }
 

@@ -1,5 +1,6 @@
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import type { HandoverRisk } from '../../api/disruption-guard.ts';
-import { sh } from '../../api/shell.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
@@ -8,7 +9,8 @@ import { isObserved, outdatedPods } from '../../membership/plan/disruption/budge
 import { ordinalIn } from '../../membership/views/responses.ts';
 import type { Result } from '../change/raft-clusters.ts';
 import { CommandError } from '../io/outcome.ts';
-import { forPluginUsers } from '../io/printed-commands.ts';
+import { storeArgumentsOf } from '../io/printed-commands.ts';
+import { reaching, viaRaftCluster } from '../io/steps.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods } from '../kube/snapshot.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
@@ -62,9 +64,9 @@ export function whyNoBypass({ cluster, onDelete: [first] }: Rollouts, namespace:
     const cause = whyUnguarded(cluster) ?? 'no guarded StatefulSet is in a rolling update';
     return { verdict: 'healthy', message: `Nothing to bypass: ${cause}.` };
   }
-  const restart = sh`kubectl raft restart sts/${first.set.name} -n ${namespace} --outdated`;
-  const message = `StatefulSet ${first.set.name} uses OnDelete, so Kubernetes would update no pod. Run \`${restart}\`.`;
-  return { verdict: 'findings', message: forPluginUsers(message, cluster.spec) };
+  const restart = step({ kind: 'RestartOutdated', namespace, statefulSet: first.set.name }, { lead: 'Run' });
+  const message = text`StatefulSet ${first.set.name} uses OnDelete, so Kubernetes would update no pod. ${restart}`;
+  return { verdict: 'findings', message: reaching(message, viaRaftCluster(storeArgumentsOf(cluster.spec))) };
 }
 
 export async function readCluster({ api, namespace }: Session, name: string): Promise<StoredCluster> {

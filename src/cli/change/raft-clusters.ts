@@ -1,12 +1,15 @@
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { raftClusterSpec } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
+import { findings as storedFindings } from '../../api/status-findings.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { parseTargets } from '../io/arguments.ts';
-import { CommandError, wordsOf, Refusal, worstOf } from '../io/outcome.ts';
+import { quoteCondition } from '../io/conditions.ts';
+import { CommandError, messageOf, Refusal, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { forPluginUsers } from '../io/printed-commands.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
@@ -28,7 +31,7 @@ export interface Selected {
 
 export interface Result {
   readonly verdict: Verdict;
-  readonly message: string;
+  readonly message: Message;
 }
 
 /** Reads every selected RaftCluster first, so that a mistyped name changes none. */
@@ -76,7 +79,7 @@ export async function changeEach(
   const { terminal, clock, output } = session;
   const failed = (error: unknown): Result => ({
     verdict: error instanceof Refusal ? 'findings' : 'unknown',
-    message: wordsOf(error),
+    message: messageOf(error),
   });
   const changed = [];
   for (const cluster of clusters) changed.push({ cluster, outcome: await change(cluster).catch(failed) });
@@ -103,7 +106,7 @@ async function waitFor(
   resultOf: (current: RaftClusterObject) => Result | undefined,
   deadline: number,
 ): Promise<Result> {
-  const check = sh`kubectl raft check -n ${key.namespace}`;
+  const check = step({ kind: 'CheckInstallation', namespace: key.namespace }, { lead: 'Run' });
   terminal.progress(`Waiting for the operator to reconcile ${key.name}...`);
   for (; ; await clock.sleep(pollInterval)) {
     const isLate = clock.now().monotonic >= deadline;
@@ -115,7 +118,7 @@ async function waitFor(
     } catch (error) {
       if (isLate || !(error instanceof KubeError)) throw error;
     }
-    if (isLate) throw new CommandError(`Changed, but the operator has not responded. Run \`${check}\`.`);
+    if (isLate) throw new CommandError(text`Changed, but the operator has not responded. ${check}`);
   }
 }
 
@@ -137,12 +140,18 @@ export function conditionResult(
   type: string,
   done: string,
 ): Result & { readonly reason: string } {
-  const condition = listAt(object, 'status', 'conditions').find((each) => at(each, 'type') === type);
-  const [status = 'Unknown', reason = '', message = ''] = (['status', 'reason', 'message'] as const).map((name) =>
-    textAt(condition, name),
-  );
+  const { namespace = '', name } = object.metadata;
+  const conditions = listAt(object, 'status', 'conditions').map((each) => ({
+    type: textAt(each, 'type') ?? '',
+    status: textAt(each, 'status') ?? 'Unknown',
+    reason: textAt(each, 'reason') ?? '',
+    message: textAt(each, 'message') ?? '',
+  }));
+  const condition = conditions.find((each) => each.type === type);
+  const { status = 'Unknown', reason = '' } = condition ?? {};
   const verdict = status === 'True' ? 'healthy' : status === 'False' ? 'findings' : 'unknown';
   const spec = raftClusterSpec.safeParse(at(object, 'spec')).data;
-  const details = spec ? forPluginUsers(message, spec) : message;
-  return { verdict, reason, message: `${done} ${type} is ${status}${reason && ` (${reason})`}. ${details}`.trimEnd() };
+  const findings = storedFindings.safeParse(at(object, 'status', 'findings')).data;
+  const details = condition && quoteCondition(condition, { namespace, name, spec, status: { conditions, findings } });
+  return { verdict, reason, message: sentences(done, `${type} is ${status}${reason && ` (${reason})`}.`, details) };
 }

@@ -1,3 +1,4 @@
+import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
 import type { Api } from '../kube/api.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
@@ -10,9 +11,9 @@ export async function deletionGuardOf(api: Api, namespace: string, cluster: Stor
   const result = await checkDeletionGuards({ ...cluster, api: cachedReads(api), namespace, operator: undefined });
   if (!result) return { state: 'off' };
   const { verdict, isGuarded, message, fix } = result;
-  if (verdict === 'findings') return { state: 'inactive', message: [message, fix ?? []].flat().join(' ') };
-  if (verdict === 'unknown') return { state: 'unverified', message: `Lists ${listedIn(cluster)}. ${message}` };
-  return { state: 'active', message: `Protects ${listedIn(cluster)}.${isGuarded === true ? '' : ` ${message}`}` };
+  if (verdict === 'findings') return { state: 'inactive', message: sentences(message, fix) };
+  if (verdict === 'unknown') return { state: 'unverified', message: text`Lists ${listedIn(cluster)}. ${message}` };
+  return { state: 'active', message: sentences(`Protects ${listedIn(cluster)}.`, isGuarded !== true && message) };
 }
 
 function listedIn({ spec, status }: StoredCluster): string {

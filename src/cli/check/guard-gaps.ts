@@ -1,7 +1,9 @@
 /** What can defeat a guard that is installed and enabled. Objects are read too, because the status may be stale. */
+import type { Command, OtherCommand } from '../../api/advice/command.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { text } from '../../api/advice/text.ts';
 import { allowDeletionKey } from '../../api/deletion-guard.ts';
 import { budgetNameOf, rolloutPolicyName } from '../../api/disruption-guard.ts';
-import { sh } from '../../api/shell.ts';
 import { someOf } from '../../api/text.ts';
 import { releasesWhileSuspended } from '../../controller/cache/rollout-policy.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
@@ -14,8 +16,8 @@ import {
   pods,
   statefulSets,
 } from '../../kube/resource.ts';
+import { quoteCondition } from '../io/conditions.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { forPluginUsers } from '../io/printed-commands.ts';
 import { at, Forbidden, listAt } from '../kube/api.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { needsAttention, remedyFor } from '../report/operation.ts';
@@ -30,9 +32,12 @@ export interface Subject extends StoredCluster {
   readonly operator: Operator | undefined;
 }
 
+/** A bare command gets its words from its place among the fixes. */
+export type Fix = Message | OtherCommand;
+
 export interface Gap {
-  readonly cause: string;
-  readonly fix?: string | undefined;
+  readonly cause: Message;
+  readonly fix?: Fix | undefined;
   /** Default: `findings`. It is `healthy` for a setting that may be deliberate. */
   readonly verdict?: Verdict;
   /** The guard works, but holds something up. */
@@ -52,14 +57,14 @@ export async function orDenied(find: () => Promise<readonly Gap[]>): Promise<rea
 }
 
 export async function drainGaps(subject: Subject): Promise<readonly Gap[]> {
-  const { api, name, namespace, spec, status } = subject;
+  const { api, name, namespace, status } = subject;
   if (subject.isGuardLifted === true) return [lifted(subject)];
   const condition = conditionOf(status, 'DisruptionGuarded');
   if (!condition) return [{ cause: 'The operator has not reported on its budget.' }];
   // That reason is a gap of rollouts only.
   const isReported = needsAttention(condition) && condition.reason !== 'RolloutsUnprotected';
   const reported: Gap = {
-    cause: `${condition.reason}: ${forPluginUsers(condition.message, spec)}`,
+    cause: text`${condition.reason}: ${quoteCondition(condition, subject)}`,
     fix: remedyFor(condition),
     verdict: condition.status === 'Unknown' ? 'unknown' : 'findings',
     stillGuards: condition.status === 'True',
@@ -80,7 +85,7 @@ export async function rolloutGaps(subject: Subject): Promise<readonly Gap[]> {
     return [{ cause: 'No pod is held until the disruption guard is active.' }];
   const condition = conditionOf(status, 'DisruptionGuarded');
   if (condition?.reason === 'RolloutsUnprotected')
-    return [{ cause: `${condition.reason}: ${forPluginUsers(condition.message, spec)}` }];
+    return [{ cause: text`${condition.reason}: ${quoteCondition(condition, subject)}` }];
   if (spec.deletionGuard?.pods === true) return [];
   return (await setsOf(subject))
     .filter((set) => at(set, 'spec', 'updateStrategy', 'type') === 'OnDelete')
@@ -131,23 +136,29 @@ async function suspended({ api, name, namespace, status }: Subject): Promise<Gap
   const holdsPods = (status.disruptionGuard?.heldPods ?? []).length > 0;
   const stillGuards = holdsPods && policy !== undefined && !releasesWhileSuspended(policy);
   const cause = `The RaftCluster is suspended${stillGuards ? ', so rolling updates wait' : ''}.`;
-  return { cause, fix: `Run \`${sh`kubectl raft resume ${name} -n ${namespace}`}\`.`, verdict: 'healthy', stillGuards };
+  return { cause, fix: { kind: 'Resume', namespace, raftCluster: name }, verdict: 'healthy', stillGuards };
 }
 
 function lifted({ name, namespace }: Subject): Gap {
-  const restore = sh`kubectl raft guard restore ${name} -n ${namespace}`;
-  return { cause: 'GuardLifted: An annotation overrides the spec.', fix: `Run \`${restore}\`.` };
+  return {
+    cause: 'GuardLifted: An annotation overrides the spec.',
+    fix: { kind: 'RestoreGuard', namespace, raftCluster: name },
+  };
 }
 
 /** The override stays on an object until it is deleted. */
-function overridden(kind: string, listed: readonly string[], objects: readonly KubeObject[]): readonly Gap[] {
+function overridden(
+  type: Command<'RemoveDeletionOverride'>['type'],
+  listed: readonly string[],
+  objects: readonly KubeObject[],
+): readonly Gap[] {
   const found = objects
     .map(({ metadata }) => metadata)
     .filter(({ name, annotations }) => listed.includes(name) && annotations?.[allowDeletionKey] === 'true');
   const [names, namespace] = [found.map(({ name }) => name), found[0]?.namespace];
   if (names.length === 0) return [];
-  const command = sh`kubectl annotate ${kind} ${names} ${namespace === undefined ? [] : ['-n', namespace]} ${allowDeletionKey}-`;
-  return [{ cause: `An annotation allows the deletion of ${kind} ${someOf(names)}.`, fix: `Run \`${command}\`.` }];
+  const fix = { kind: 'RemoveDeletionOverride', type, names, namespace } as const;
+  return [{ cause: `An annotation allows the deletion of ${type} ${someOf(names)}.`, fix }];
 }
 
 async function setsOf({ api, namespace, spec }: Subject): Promise<readonly k8s.StatefulSet[]> {

@@ -1,11 +1,12 @@
 /** Whether the cluster-scoped parts of a guard are installed, and apply to a namespace. */
-import { manualManager } from '../../api/manual-change.ts';
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { matchesSelector } from '../../controller/cache/labels.ts';
 import type * as k8s from '../../kube/models.ts';
 import { admissionPolicies, admissionPolicyBindings, podDisruptionBudgets } from '../../kube/resource.ts';
 import { at, listAt } from '../kube/api.ts';
-import type { Gap, Subject } from './guard-gaps.ts';
+import type { Fix, Gap, Subject } from './guard-gaps.ts';
 import { namespaces } from './resources.ts';
 
 export interface Setup {
@@ -40,7 +41,7 @@ export async function setupGaps(setup: Setup, subject: Subject): Promise<readonl
 }
 
 /** For a user who may not read what is installed. */
-export function allSetupSteps(setup: Setup, subject: Subject): readonly string[] {
+export function allSetupSteps(setup: Setup, subject: Subject): readonly Fix[] {
   return [installStep(setup), ...(setup.needsLabel ? [labelStep(subject)] : [])];
 }
 
@@ -54,8 +55,11 @@ async function policyGaps(
   const binding = await api.find(admissionPolicyBindings, { name });
   if (!policy || at(binding, 'spec', 'policyName') !== name)
     return [{ cause: 'An admission policy or its binding is not installed.', fix: installStep(setup) }];
-  const edited = (kind: string, problem: string) => [
-    { cause: `${kind} ${name} ${problem}.`, fix: `Undo that change with \`${sh`kubectl edit ${kind} ${name}`}\`.` },
+  const edited = (type: string, problem: string) => [
+    {
+      cause: `${type} ${name} ${problem}.`,
+      fix: sentences(step({ kind: 'EditPolicy', type, name }, { lead: 'Undo that change with' })),
+    },
   ];
   const selects = (rules: k8s.MatchResources | undefined) =>
     matchesSelector(at(rules, 'namespaceSelector') ?? {}, labels);
@@ -66,10 +70,11 @@ async function policyGaps(
   return selects(at(policy, 'spec', 'matchConstraints')) ? [] : edited(ofPolicy, 'excludes this namespace');
 }
 
-export function installStep({ chartValue, folder }: Pick<Setup, 'chartValue' | 'folder'>): string {
-  return `Set ${chartValue}=true in the operator's chart, or run \`kubectl apply -k config/${folder}\`.`;
+export function installStep({ chartValue, folder }: Pick<Setup, 'chartValue' | 'folder'>): Message {
+  const lead = `Set ${chartValue}=true in the operator's chart, or run`;
+  return sentences(step({ kind: 'InstallComponent', folder }, { lead }));
 }
 
-function labelStep({ namespace }: Subject): string {
-  return `Run \`${sh`kubectl label namespace ${namespace} ${optInLabel}=enabled --overwrite --field-manager=${manualManager}`}\`.`;
+function labelStep({ namespace }: Subject): Fix {
+  return { kind: 'OptInNamespace', namespace, label: optInLabel };
 }

@@ -1,12 +1,14 @@
 /** Whether scale-downs, drains, rollouts and deletions of a RaftCluster are guarded. */
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { deletionPolicyNames } from '../../api/deletion-guard.ts';
 import { rolloutPolicyName } from '../../api/disruption-guard.ts';
-import { patchCommand } from '../../api/manual-change.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { worstOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import { drainGaps, orDenied, podGaps, pvcGaps, rolloutGaps } from './guard-gaps.ts';
-import type { Gap, Subject } from './guard-gaps.ts';
+import type { Fix, Gap, Subject } from './guard-gaps.ts';
 import { allSetupSteps, setupGaps } from './guard-setup.ts';
 import type { Setup } from './guard-setup.ts';
 import { forbidden } from './result.ts';
@@ -119,13 +121,13 @@ function resultOf(guard: Pick<Guard, 'check' | 'operations'>, all: readonly Gap[
   const verdict = worstOf(gaps.map((gap) => gap.verdict ?? 'findings'));
   if (denied && verdict !== 'findings') return forbidden(guard.check, denied.cause);
   const isGuarded = gaps.every(({ stillGuards }) => stillGuards === true);
-  const causes = new Set(gaps.map(({ cause }) => cause));
+  const causes = withoutRepeats(gaps.map(({ cause }) => cause));
   const fix = stepsOf(gaps.flatMap((gap) => gap.fix ?? []));
   return {
     check: guard.check,
     verdict,
     isGuarded,
-    message: [`${guard.operations} are ${isGuarded ? '' : 'not fully '}guarded.`, ...causes].join(' '),
+    message: sentences(`${guard.operations} are ${isGuarded ? '' : 'not fully '}guarded.`, ...causes),
     ...(fix !== '' && { fix }),
   };
 }
@@ -138,11 +140,20 @@ async function describeDisabled(guard: Guard, subject: Subject): Promise<CheckRe
       throw error;
     },
   );
-  const enable = `Run \`${patchCommand(subject.name, subject.namespace, { spec: guard.fields })}\`.`;
+  const { name: raftCluster, namespace } = subject;
+  const enable: Fix = { kind: 'EnableGuard', namespace, raftCluster, spec: guard.fields };
   const message = [`${guard.operations} are not guarded.`, guard.risk ?? []].flat().join(' ');
   return { check: guard.check, verdict: 'healthy', isGuarded: false, message, fix: stepsOf([...missing, enable]) };
 }
 
-function stepsOf(fixes: readonly string[]): string {
-  return [...new Set(fixes)].map((fix, index) => (index > 0 ? fix.replace(/^Run /, 'Then run ') : fix)).join(' ');
+function stepsOf(fixes: readonly Fix[]): Message {
+  const worded = withoutRepeats(fixes).map((fix, index) =>
+    typeof fix === 'object' && 'kind' in fix ? step(fix, { lead: index > 0 ? 'Then run' : 'Run' }) : fix,
+  );
+  return sentences(...worded);
+}
+
+/** Guards and their policies share causes and fixes. */
+function withoutRepeats<T>(values: readonly T[]): readonly T[] {
+  return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()];
 }

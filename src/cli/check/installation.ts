@@ -1,6 +1,7 @@
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { customResourceDefinition } from '../../api/crd.ts';
 import { version } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
 import { received } from '../../kube/kube-object.ts';
@@ -65,9 +66,9 @@ function checkDeployment({ namespace, name, replicas, available, watchedNamespac
   const state = `Deployment ${namespace}/${name} has ${available} of ${replicas} replicas available`;
   if (available > 0 && available >= replicas)
     return passed('Operator', `${state}, and watches ${watchedNamespace ?? 'all namespaces'}.`);
-  const scale = sh`kubectl scale deployment ${name} -n ${namespace} --replicas=2`;
-  const describe = sh`kubectl describe pods -n ${namespace} -l ${labelSelector}`;
-  return failed('Operator', `${state}.`, replicas === 0 ? `Run \`${scale}\`.` : `See why with \`${describe}\`.`);
+  const scale = step({ kind: 'StartOperator', namespace, deployment: name }, { lead: 'Run' });
+  const describe = step({ kind: 'DescribeOperatorPods', namespace, labelSelector }, { lead: 'See why with' });
+  return failed('Operator', `${state}.`, sentences(replicas === 0 ? scale : describe));
 }
 
 function operatorOf(deployment: k8s.Deployment): Operator {

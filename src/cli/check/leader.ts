@@ -1,4 +1,5 @@
-import { sh } from '../../api/shell.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { buildOfHolder, describeBuild, isOlder, ownBuild } from '../../api/version.ts';
 import type { Build } from '../../api/version.ts';
 import { leases } from '../../kube/resource.ts';
@@ -30,8 +31,8 @@ export async function checkLeader(session: Session, deployment: Deployment): Pro
   if (leaseNamespace === undefined) return [passed(check, 'Disabled, so the operator does not report its version.')];
   const leader = await findLeader(session, deployment);
   if (leader) return [passed(check, `${leader.holder} is the leader.`), checkBuild(leader.build)];
-  const logs = sh`kubectl logs -n ${namespace} deployment/${name}`;
-  return [failed(check, 'No replica holds the Lease.', `See why with \`${logs}\`.`)];
+  const logs = step({ kind: 'ShowOperatorLog', namespace, deployment: name }, { lead: 'See why with' });
+  return [failed(check, 'No replica holds the Lease.', sentences(logs))];
 }
 
 /** Undefined if leader election is disabled, or the Lease is free or expired. */

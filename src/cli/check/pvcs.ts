@@ -7,12 +7,11 @@ import { pvcsInUse } from '../report/deleting-pvcs.ts';
 import { unlessForbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 
-/** Fails if a pod of the RaftCluster uses one of the `deleting` PVCs, unless an `earlier` failure says so already. */
+/** Fails if a pod of the RaftCluster uses one of the `deleting` PVCs. */
 export async function checkPvcs(
   api: Api,
   raftCluster: RaftClusterObject,
   deleting: ReadonlySet<string>,
-  earlier: readonly CheckResult[],
 ): Promise<readonly CheckResult[]> {
   if (deleting.size === 0) return [];
   const { name, namespace = '' } = raftCluster.metadata;
@@ -20,9 +19,6 @@ export async function checkPvcs(
   const sets = listAt(raftCluster, 'spec', 'members').flatMap((member) => textAt(member, 'statefulSet') ?? []);
   return unlessForbidden(check, async () => {
     const names = pvcsInUse(deleting, sets, await listPods(api, namespace));
-    if (names.length === 0) return [];
-    const message = deletingPvcsWarning(names);
-    const isReported = earlier.some((each) => each.verdict === 'findings' && each.message.includes(message));
-    return isReported ? [] : { check, verdict: 'findings', message };
+    return names.length === 0 ? [] : { check, verdict: 'findings', message: deletingPvcsWarning(names) };
   });
 }

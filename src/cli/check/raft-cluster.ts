@@ -1,6 +1,8 @@
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import type { Condition } from '../../api/conditions.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import {
   configMaps,
@@ -12,8 +14,8 @@ import {
   serviceAccounts,
   statefulSets,
 } from '../../kube/resource.ts';
+import { quoteCondition } from '../io/conditions.ts';
 import { CommandError } from '../io/outcome.ts';
-import { forPluginUsers } from '../io/printed-commands.ts';
 import type { Api } from '../kube/api.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
@@ -66,12 +68,8 @@ function tryToRead(object: RaftClusterObject): StoredCluster | string {
   }
 }
 
-function checkReady(
-  check: string,
-  namespace: string,
-  { name, generation, spec, status }: StoredCluster,
-  isUnwatched: boolean,
-): CheckResult {
+function checkReady(check: string, namespace: string, cluster: StoredCluster, isUnwatched: boolean): CheckResult {
+  const { name, generation, spec, status } = cluster;
   if (isUnwatched)
     return failed(check, 'No operator watches its namespace.', 'Install one there, or one for all namespaces.');
   const ready = conditionOf(status, 'Ready');
@@ -81,18 +79,19 @@ function checkReady(
       'The operator has not reconciled its current spec.',
       'Check that the operator runs, and its logs.',
     );
-  const resume = sh`kubectl raft resume ${name} -n ${namespace}`;
-  return spec.suspend ? passed(check, `Suspended until you run \`${resume}\`.`) : fromCondition(check, ready, spec);
+  const resume = step({ kind: 'Resume', namespace, raftCluster: name }, { lead: 'Suspended until you run' });
+  if (spec.suspend) return passed(check, sentences(resume));
+  return fromCondition(check, ready, quoteCondition(ready, { ...cluster, namespace }));
 }
 
-function fromCondition(check: string, condition: Condition, spec: RaftClusterSpec): CheckResult {
-  const { type, status, reason, message } = condition;
+function fromCondition(check: string, condition: Condition, message: Message): CheckResult {
+  const { type, status, reason } = condition;
   if (!needsAttention(condition)) return passed(check, `${type} (${reason}).`);
   const fix = remedyFor(condition);
   return {
     check,
     verdict: status === 'Unknown' ? 'unknown' : 'findings',
-    message: `${reason}: ${forPluginUsers(message, spec)}`,
+    message: text`${reason}: ${message}`,
     ...(fix && { fix }),
   };
 }

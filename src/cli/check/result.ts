@@ -1,3 +1,4 @@
+import type { Message } from '../../api/advice/message.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { describePermission, Forbidden } from '../kube/api.ts';
@@ -6,23 +7,25 @@ import type { Api, Permission } from '../kube/api.ts';
 /** One line of `kubectl raft check`. */
 export interface CheckResult {
   readonly check: string;
+  /** Of the RaftCluster that it is about. Not printed, because `check` names it. */
+  readonly namespace?: string;
   readonly verdict: Verdict;
   /** Only for a guard whose state is known. One that is off on purpose is healthy, and has a fix. */
   readonly isGuarded?: boolean;
-  readonly message: string;
-  readonly fix?: string;
+  readonly message: Message;
+  readonly fix?: Message;
 }
 
-export function passed(check: string, message: string): CheckResult {
+export function passed(check: string, message: Message): CheckResult {
   return { check, verdict: 'healthy', message };
 }
 
-export function failed(check: string, message: string, fix: string): CheckResult {
+export function failed(check: string, message: Message, fix: Message): CheckResult {
   return { check, verdict: 'findings', message, fix };
 }
 
 /** `message` names the missing permission. */
-export function forbidden(check: string, message: string): CheckResult {
+export function forbidden(check: string, message: Message): CheckResult {
   return { check, verdict: 'unknown', message, fix: 'Run the check as a user who has it.' };
 }
 
@@ -42,7 +45,7 @@ export async function unlessForbidden(
 export interface PermissionCheck {
   readonly check: string;
   readonly permissions: readonly Permission[];
-  readonly fix: string;
+  readonly fix: Message;
 }
 
 /** Checks that `account` (default: the current user) has all the permissions. */

@@ -1,4 +1,6 @@
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { confirmHandover, risksOf } from '../bypass/handover.ts';
 import type { HandoverFlags } from '../bypass/handover.ts';
 import { requestBypass } from '../bypass/request.ts';
@@ -53,15 +55,18 @@ async function bypass(session: Session, name: string, flags: BypassFlags): Promi
   const outcomes = await Promise.all(
     rollouts.map(async (rollout) => describeOutcome(rollout, await wakeController(session, rollout.set))),
   );
-  return { verdict: 'healthy', message: outcomes.join(' ') };
+  return { verdict: 'healthy', message: sentences(...outcomes) };
 }
 
-function describeOutcome({ set: { name, namespace, revision } }: Rollout, hasContinued: boolean): string {
+function describeOutcome({ set: { name, namespace, revision } }: Rollout, hasContinued: boolean): Message {
   const done = `Revision ${revision} of StatefulSet ${name} bypasses the guard. Later revisions are guarded again.`;
+  const set = { namespace, statefulSet: name };
   if (hasContinued)
-    return `${done} To follow the rollout, run \`${sh`kubectl rollout status sts/${name} -n ${namespace}`}\`.`;
-  return (
-    `${done} Kubernetes has not replaced another pod yet: it may be waiting for a pod to become Ready, or the admission ` +
-    `policy may be older than the operator. If this lasts, run \`${sh`kubectl describe sts/${name} -n ${namespace}`}\`.`
+    return sentences(done, step({ kind: 'FollowRollout', ...set }, { lead: 'To follow the rollout, run' }));
+  return sentences(
+    done,
+    'Kubernetes has not replaced another pod yet: it may be waiting for a pod to become Ready, or the admission policy may ' +
+      'be older than the operator.',
+    step({ kind: 'DescribeStatefulSet', ...set }, { condition: 'If this lasts', lead: 'run' }),
   );
 }

@@ -1,4 +1,5 @@
-import { sh } from '../../api/shell.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { cachedReads } from '../check/cached-reads.ts';
@@ -25,11 +26,11 @@ const marks: Readonly<Record<Verdict, string>> = { healthy: 'ok     ', findings:
 export async function check(session: Session, flags: CheckFlags): Promise<Verdict> {
   const { api, terminal, namespace, output } = session;
   terminal.progress('Checking...');
-  const results = [
+  const results: readonly CheckResult[] = [
     checkVersion(await api.version()),
     ...(flags.pre ? await checkPrerequisites(api, namespace) : await checkInstallation(session, flags)),
   ];
-  if (output) terminal.printData({ items: results }, output);
+  if (output) terminal.printData({ items: results.map(({ namespace: _, ...result }) => result) }, output);
   else terminal.print(flags.allNamespaces ? briefLines(results) : results.flatMap(linesOf));
   return worstOf(results.map(({ verdict }) => verdict));
 }
@@ -56,8 +57,11 @@ async function checkInstallation(session: Session, { allNamespaces }: CheckFlags
     for (const [name, inNamespace] of Map.groupBy(objects ?? [], ({ metadata }) => metadata.namespace ?? '')) {
       const deleting = await listDeletingPvcs(api, name);
       for (const object of inNamespace) {
-        const found = await checkRaftCluster(api, object, operators, reads);
-        results.push(...found, ...(await checkPvcs(api, object, deleting, found)));
+        const found = [
+          ...(await checkRaftCluster(api, object, operators, reads)),
+          ...(await checkPvcs(api, object, deleting)),
+        ];
+        results.push(...found.map((result) => ({ ...result, namespace: name })));
       }
     }
     return results;
@@ -72,14 +76,10 @@ function isOff({ verdict, isGuarded }: CheckResult): boolean {
 /** The steps that enable each guard of each RaftCluster would bury the failures. */
 function briefLines(results: readonly CheckResult[]): readonly Line[] {
   const lines = results.flatMap((result) => linesOf(result).slice(0, isOff(result) ? 1 : undefined));
-  const namespace = results.find(isOff)?.check.match(/^RaftCluster ([^/]+)\//)?.[1];
+  const namespace = results.find(isOff)?.namespace;
   if (namespace === undefined) return lines;
-  const command = sh`kubectl raft check -n ${namespace}`;
-  return [
-    ...lines,
-    '',
-    `To see how to enable a guard that is off, check its namespace. For the first, run \`${command}\`.`,
-  ];
+  const first = step({ kind: 'CheckInstallation', namespace }, { lead: 'For the first, run' });
+  return [...lines, '', text`To see how to enable a guard that is off, check its namespace. ${first}`];
 }
 
 function linesOf(result: CheckResult): readonly Line[] {
@@ -88,8 +88,8 @@ function linesOf(result: CheckResult): readonly Line[] {
   return [
     {
       lead: [isOff(result) ? 'off'.padEnd(mark.length) : { text: mark, tone: verdict }, ' '],
-      body: [`${name}: ${message}`],
+      body: [text`${name}: ${message}`],
     },
-    ...(fix === undefined ? [] : [{ lead: [' '.repeat(mark.length + 1)], body: [`Fix: ${fix}`] }]),
+    ...(fix === undefined ? [] : [{ lead: [' '.repeat(mark.length + 1)], body: [text`Fix: ${fix}`] }]),
   ];
 }

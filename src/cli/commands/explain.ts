@@ -1,3 +1,6 @@
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { reasons, reasonTexts } from '../../api/reasons.ts';
 import { CommandError } from '../io/outcome.ts';
 import { table } from '../io/terminal.ts';
@@ -14,17 +17,18 @@ export function explain(terminal: Terminal, output: Format | undefined, input: s
     return terminal.print(table([['REASON', 'MEANING'], ...entries.map(({ reason, meaning }) => [reason, meaning])]));
   }
   const entry = entries.find(({ reason }) => lettersOf(reason) === lettersOf(input));
-  if (!entry) throw new CommandError(`"${input}" is not a known reason. ${suggestion(input)}`);
+  if (!entry) throw new CommandError(text`"${input}" is not a known reason. ${suggestion(input)}`);
   if (output) return terminal.printData(entry, output);
   terminal.print([`${entry.reason}: ${entry.meaning}`, '', `What to do: ${entry.action}`]);
 }
 
-function lettersOf(text: string): string {
-  return text.toLowerCase().replaceAll(/[^a-z]/g, '');
+function lettersOf(words: string): string {
+  return words.toLowerCase().replaceAll(/[^a-z]/g, '');
 }
 
-function suggestion(input: string): string {
+function suggestion(input: string): Message {
   const start = lettersOf(input).slice(0, 5);
   const similar = start.length < 3 ? [] : reasons.filter((reason) => lettersOf(reason).includes(start));
-  return similar.length > 0 ? `Did you mean ${similar.join(' or ')}?` : 'To list them, run `kubectl raft explain`.';
+  if (similar.length > 0) return `Did you mean ${similar.join(' or ')}?`;
+  return sentences(step({ kind: 'ListReasons' }, { lead: 'To list them, run' }));
 }

@@ -1,5 +1,6 @@
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { budgetNameOf, disruptionGuardKey, liftedValue } from '../../api/disruption-guard.ts';
-import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { podDisruptionBudgets } from '../../kube/resource.ts';
 import { confirmHandover, readHandover } from '../bypass/handover.ts';
@@ -8,7 +9,7 @@ import { wakeController } from '../bypass/wake.ts';
 import { override } from '../change/ownership.ts';
 import { changeEach, conditionResult, dryRunResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
 import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
-import { wordsOf } from '../io/outcome.ts';
+import { messageOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { at } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
@@ -35,11 +36,13 @@ export async function liftGuard(
       await api.delete(podDisruptionBudgets, { ...budgetKey, uid: budget.metadata.uid });
     // The guard is lifted whether or not the controller can be woken.
     const failures = await Promise.all(
-      sets.map(async (set) => wakeController(session, set).then(() => undefined, wordsOf)),
+      sets.map(async (set) => wakeController(session, set).then(() => undefined, messageOf)),
     );
-    const restore = sh`kubectl raft guard restore ${key.name} -n ${key.namespace}`;
-    const done = `Guard lifted. Quorum is unprotected until you run \`${restore}\`.`;
-    return { verdict: 'healthy', message: [done, ...failures, warning].filter(Boolean).join(' ') };
+    const restore = step(
+      { kind: 'RestoreGuard', namespace: key.namespace, raftCluster: key.name },
+      { lead: 'Quorum is unprotected until you run' },
+    );
+    return { verdict: 'healthy', message: sentences('Guard lifted.', restore, ...failures, warning) };
   });
 }
 

@@ -1,5 +1,6 @@
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { group, kind, version } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { secretKeyOf, specOf } from '../discover/manifest.ts';
 import { updatedManifest } from '../discover/existing.ts';
@@ -10,10 +11,10 @@ import { describeSource } from '../discover/values.ts';
 import { verbatim } from '../io/layout.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { storeWords } from '../io/printed-commands.ts';
 import { clientPortProblems } from '../inspect/client-port.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
+import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { withEverySet } from '../report/access-advice.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { automaticAdvice } from '../report/nats-setup.ts';
@@ -37,11 +38,11 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   const report = reportFromPods(inspection, retry);
   if (report.usesRaft === false) {
     const { advice = '' } = profiles[report.store].withoutRaft ?? {};
-    throw new CommandError([...report.notes, 'It has no voters to manage.', advice].join(' '));
+    throw new CommandError(sentences(...report.notes, 'It has no voters to manage.', advice));
   }
-  const note = (text: string) => terminal.note(`${namespace}/${report.name}: ${text}`);
+  const note = (words: string) => terminal.note(`${namespace}/${report.name}: ${words}`);
   const existing = await findExisting(session, report, note);
-  if (!existing) requireEveryMember(inspection, report, retry);
+  if (!existing) requireEveryMember(inspection, report, flags.guards === true);
   const { metadata, spec, untested } = existing
     ? updatedManifest(existing, discovered, targets.names, flags)
     : { metadata: { name: report.name, namespace }, spec: specOf(discovered), untested: [] };
@@ -64,8 +65,11 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
     note(`RaftCluster ${metadata.name} exists. Its settings are kept, except those that you passed as flags.`);
   if (untested.length > 0) {
     const fields = untested.map((field) => `spec.admin.${field}`).join(', ');
-    const status = sh`kubectl raft status ${metadata.name} -n ${namespace}`;
-    terminal.note(`Not tested as kept: ${fields}. To see whether they work, run \`${status}\`.`);
+    const status = step(
+      { kind: 'ShowStatus', namespace, raftCluster: metadata.name },
+      { lead: 'To see whether they work, run' },
+    );
+    terminal.note(text`Not tested as kept: ${fields}. ${status}`);
     return 'unknown';
   }
   if (isVerified && problems.length === 0) {
@@ -82,7 +86,11 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
 }
 
 /** The RaftCluster that already manages this store. Throws `CommandError` if the manifest would replace another store's. */
-async function findExisting({ api, namespace }: Session, { name, statefulSets }: Report, note: (text: string) => void) {
+async function findExisting(
+  { api, namespace }: Session,
+  { name, statefulSets }: Report,
+  note: (words: string) => void,
+) {
   const objects = await raftClustersNear(api, namespace, statefulSets).catch((error: unknown) => {
     if (!(error instanceof Forbidden)) throw error;
     note(`${error.message} If a RaftCluster exists, applying this manifest replaces its settings.`);
@@ -99,16 +107,15 @@ async function findExisting({ api, namespace }: Session, { name, statefulSets }:
  * Throws `CommandError` if a sibling that was skipped may have members. An exit status alone would not stop
  * `init | kubectl apply`.
  */
-function requireEveryMember(inspection: Inspection, { members, namespace }: Report, retry: readonly string[]): void {
+function requireEveryMember(inspection: Inspection, { name, members, namespace }: Report, hasGuards: boolean): void {
   const { skipped, given } = inspection;
   if (skipped.length === 0 || (members.length > 0 && members.every(({ pod }) => pod !== undefined))) return;
-  const command = sh`kubectl raft ${retry} ${storeWords(withEverySet(inspection))} -n ${namespace}`;
   const { tokenSecret, tokenFile, passwordSecret, clientCertSecret } = given.flags;
   const isNamed = (tokenSecret ?? tokenFile ?? passwordSecret ?? clientCertSecret) !== undefined;
-  const action = isNamed ? 'To send the credential there too, run' : 'Add a flag that names the credential to';
-  throw new CommandError(
-    `The manifest would leave out ${skipped.join(', ')}, which may have members of this cluster. ${action} \`${command}\`.`,
-  );
+  const lead = isNamed ? 'To send the credential there too, run' : 'Add a flag that names the credential to';
+  const retry = step({ kind: 'PrintManifest', namespace, statefulSet: name, hasGuards }, { lead });
+  const message = text`The manifest would leave out ${skipped.join(', ')}, which may have members of this cluster. ${retry}`;
+  throw new CommandError(reaching(message, viaStatefulSets(withEverySet(inspection))));
 }
 
 function ownerWarnings({ discovered }: Inspection): readonly string[] {

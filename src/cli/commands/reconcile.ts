@@ -1,6 +1,7 @@
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { requestAnnotation } from '../../api/annotations.ts';
 import { requestedAt } from '../../controller/cache/annotation-keys.ts';
-import { sh } from '../../api/shell.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import { changeEach, conditionResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
@@ -12,8 +13,8 @@ import type { Session } from '../kube/session.ts';
 
 export async function reconcile(session: Session, clusters: readonly Selected[], flags: WaitFlags): Promise<Verdict> {
   const request: Change = async ({ key, object }) => {
-    const resume = sh`kubectl raft resume ${key.name} -n ${key.namespace}`;
-    if (isSuspended(object)) throw new CommandError(`The RaftCluster is suspended. Run \`${resume}\`.`);
+    const resume = step({ kind: 'Resume', namespace: key.namespace, raftCluster: key.name }, { lead: 'Run' });
+    if (isSuspended(object)) throw new CommandError(text`The RaftCluster is suspended. ${resume}`);
     const annotations = { [requestAnnotation]: formatMilliTime(session.clock.now().wall) };
     await session.api.patch(raftClusters, key, { metadata: { annotations } });
     return (current) => {

@@ -1,5 +1,7 @@
 /** What `init --guards` adds to a manifest, and says about it. */
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { jsonField } from '../../kube/kube-object.ts';
 import { textAt } from '../kube/api.ts';
@@ -39,12 +41,12 @@ function keepAnnotations(stored: RaftClusterObject | undefined): object {
   };
 }
 
-export function guardNotes(namespace: string, faultTolerance: number | undefined): readonly string[] {
-  const check = sh`kubectl raft check -n ${namespace}`;
+export function guardNotes(namespace: string, faultTolerance: number | undefined): readonly Message[] {
+  const check = step({ kind: 'CheckInstallation', namespace }, { lead: 'After you apply it, run' });
   return [
     ...(faultTolerance !== undefined && faultTolerance < 1
       ? ['Warning: no voter can be spared now, so the guards will block every drain and rollout until one can.']
       : []),
-    `The guards need more than this manifest (docs/guides/protect.md). After you apply it, run \`${check}\`.`,
+    text`The guards need more than this manifest (docs/guides/protect.md). ${check}`,
   ];
 }

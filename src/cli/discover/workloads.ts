@@ -1,3 +1,6 @@
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { stores, storeTypes } from '../../api/stores.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
@@ -57,7 +60,9 @@ export function groupOf(
   const named = names.map((name) => {
     const object = objects.find(({ metadata }) => metadata.name === name);
     if (!object)
-      throw new CommandError(`StatefulSet ${name} does not exist in namespace ${namespace}.${alternatives(objects)}`);
+      throw new CommandError(
+        text`StatefulSet ${name} does not exist in namespace ${namespace}. ${alternatives(objects)}`,
+      );
     const workload = workloadOf(object, type);
     if (workload) return workload;
     const choices = storeTypes.join('|');
@@ -74,9 +79,10 @@ export function groupOf(
   throw new CommandError(`The StatefulSets do not form one Raft cluster: ${found}.`);
 }
 
-function alternatives(objects: readonly k8s.StatefulSet[]): string {
+function alternatives(objects: readonly k8s.StatefulSet[]): Message {
   const names = groupsIn(objects).map(([{ set }]) => `sts/${set.name}`);
-  return names.length > 0 ? ` Stores there: ${names.join(', ')}.` : ' To find stores, run `kubectl raft scan -A`.';
+  if (names.length > 0) return `Stores there: ${names.join(', ')}.`;
+  return sentences(step({ kind: 'FindStores' }, { lead: 'To find stores, run' }));
 }
 
 function workloadOf(object: k8s.StatefulSet, forced?: StoreType): Workload | undefined {

@@ -1,26 +1,10 @@
 /** Completes the commands of steps, so that they reach what this run reached. */
 import { plainShell } from '../../api/advice/commands/builder.ts';
-import type { Shell } from '../../api/advice/commands/builder.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { fromParts, partsOf } from '../../api/advice/text.ts';
 import { storeWords } from './printed-commands.ts';
 import type { StoreArguments } from './printed-commands.ts';
-
-/** Puts `flags` into every command. Otherwise a pasted one could hit another cluster. */
-export function clusterShell(flags: readonly string[]): Shell {
-  const { kubectl, raft } = plainShell;
-  return {
-    ...plainShell,
-    kubectl: (fixed, ...values) => kubectl(afterFlags(fixed), flags, ...values),
-    raft: (fixed, ...values) => raft(afterFlags(fixed), flags, ...values),
-  };
-
-  function afterFlags([first = '', ...rest]: readonly string[]): TemplateStringsArray {
-    const fixed = ['', flags.length === 0 ? first : ` ${first}`, ...rest];
-    return Object.assign(fixed, { raw: fixed });
-  }
-}
 
 /** For a store that has a RaftCluster. A credential goes only to the StatefulSets on a command line, so all are named. */
 export function viaRaftCluster({ named, flags }: StoreArguments): NonNullable<Step['via']> {

@@ -2,6 +2,7 @@ import { styleText } from 'node:util';
 
 import { stringify } from 'yaml';
 
+import { clusterShell } from '../../api/advice/commands/builder.ts';
 import { render } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { text as words } from '../../api/advice/text.ts';
@@ -10,7 +11,6 @@ import type { Environment } from '../../http/proxy-from-environment.ts';
 import { layOut, textOf } from './layout.ts';
 import type { Line, Run, Span } from './layout.ts';
 import { withClusterFlags } from './printed-commands.ts';
-import { clusterShell } from './steps.ts';
 
 export type Format = 'json' | 'yaml';
 

@@ -2,9 +2,13 @@ import { isatty } from 'node:tty';
 
 import manifest from '../../../package.json' with { type: 'json' };
 
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import type { Environment } from '../../http/proxy-from-environment.ts';
+import { KubeconfigError } from '../../kube/config/files.ts';
 import { connect, serviceAccountFolder } from '../../kube/kube-config.ts';
 import type { Clock } from '../../ports/clock.ts';
+import { CommandError } from '../io/outcome.ts';
 import type { Format, Terminal } from '../io/terminal.ts';
 import { Api } from './api.ts';
 import type { ConnectionFlags } from './connection-flags.ts';
@@ -47,7 +51,11 @@ export interface Session extends Host {
 
 export async function openSession(flags: GlobalFlags, host: Host): Promise<Session> {
   const { env, clock } = host;
-  const found = await connect(flags, { env, clock, hasTerminal: isatty(0) }, serviceAccountFolder);
+  const found = await connect(flags, { env, clock, hasTerminal: isatty(0) }, serviceAccountFolder).catch(
+    (error: unknown) => {
+      throw withStep(error);
+    },
+  );
   const connection = { ...found, userAgent: `kubectl-raft/${manifest.version}` };
   const timeout = flags.requestTimeout || undefined;
   return {
@@ -58,4 +66,13 @@ export async function openSession(flags: GlobalFlags, host: Host): Promise<Sessi
     output: formatOf(flags),
     isWide: flags.output === 'wide',
   };
+}
+
+function withStep(error: unknown): unknown {
+  if (!(error instanceof KubeconfigError) || error.missing === undefined) return error;
+  const repair =
+    error.missing === 'current-context'
+      ? step({ kind: 'ChooseContext' }, { lead: 'Run', tail: '' })
+      : step({ kind: 'ListKubeconfigEntries', entry: error.missing }, { lead: 'Run', tail: ' to list the names' });
+  return new CommandError(text`${error.message}. ${repair}`);
 }

@@ -1,4 +1,5 @@
 /** Chooses the one next step among the commands in a report's messages. */
+import { render } from '../../api/advice/message.ts';
 import { sh } from '../../api/shell.ts';
 import { spreadingAdvice } from './failure-domains.ts';
 import { firstStepIn } from './first-step.ts';
@@ -36,7 +37,7 @@ export function adviceOf(report: Report): Advice {
   const summary = firstStepIn(report.summary);
   const causes = [...ofStore.map((cause) => cause.replace(notRunning, '')), ofGuard ?? []].flat().map(firstStepIn);
   const remarks = [
-    ...(deletionGuard?.state === 'inactive' ? [`Deletion guard inactive: ${deletionGuard.message}`] : []),
+    ...(deletionGuard?.state === 'inactive' ? [`Deletion guard inactive: ${render(deletionGuard.message ?? '')}`] : []),
     ...notes.filter((note) => !ofStore.includes(note)),
     ...(ofStore.length === 0 ? spreadingAdvice(report) : []),
   ].map(firstStepIn);

@@ -1,3 +1,4 @@
+import type { Message } from '../../api/advice/message.ts';
 import type { Condition, ConditionType } from '../../api/conditions.ts';
 import { counted } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
@@ -46,7 +47,7 @@ export interface DeletionGuard {
   /** `unverified`: the user may not read all that it depends on. `inactive`: it is enabled, but `check` fails it. */
   readonly state: 'off' | 'active' | 'unverified' | 'inactive';
   /** What it protects, or why it does not and the remedy. */
-  readonly message?: string;
+  readonly message?: Message;
 }
 
 export interface Preview {

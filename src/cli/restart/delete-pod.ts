@@ -1,8 +1,9 @@
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { allowDeletionKey } from '../../api/deletion-guard.ts';
-import { sh } from '../../api/shell.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
 import { pods } from '../../kube/resource.ts';
-import { CommandError, wordsOf } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Pod } from '../kube/snapshot.ts';
@@ -38,9 +39,9 @@ async function removeOverride(api: Api, { namespace, name, uid }: Target): Promi
     if (current?.metadata.uid !== uid || current.metadata.annotations?.[allowDeletionKey] !== 'true') return;
     await api.patch(pods, { namespace, name }, { metadata: { uid, annotations: { [allowDeletionKey]: null } } });
   } catch (error) {
-    const command = sh`kubectl annotate pod ${name} -n ${namespace} ${allowDeletionKey}-`;
+    const byHand = step({ kind: 'RemoveDeletionOverride', type: 'pod', names: [name], namespace }, { lead: 'Run' });
     throw new CommandError(
-      `Pod ${name} may still have the annotation that allows its deletion (${wordsOf(error)}). Run \`${command}\`.`,
+      text`Pod ${name} may still have the annotation that allows its deletion (${messageOf(error)}). ${byHand}`,
     );
   }
 }

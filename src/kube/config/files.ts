@@ -7,7 +7,16 @@ import { z } from 'zod';
 /** The message names the field at fault. It never quotes the file, which holds credentials. */
 export class KubeconfigError extends Error {
   override readonly name = 'KubeconfigError';
+  /** What the kubeconfig lacks, if that is the cause. */
+  readonly missing: KubeconfigEntry | 'current-context' | undefined;
+
+  constructor(message: string, missing?: KubeconfigError['missing']) {
+    super(message);
+    this.missing = missing;
+  }
 }
+
+export type KubeconfigEntry = 'context' | 'cluster' | 'user';
 
 /** As in Go, an absent or null field has the zero value of its type. */
 const orZero = <T extends z.ZodType>(zero: unknown, type: T) => z.preprocess((value) => value ?? zero, type);

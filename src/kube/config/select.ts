@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 
 import type { Environment } from '../../http/proxy-from-environment.ts';
 import { clusterSchema, KubeconfigError, readField, readKubeconfigs, userSchema } from './files.ts';
-import type { Cluster, User } from './files.ts';
+import type { Cluster, KubeconfigEntry, User } from './files.ts';
 
 /** kubectl's connection flags. An empty value overrides nothing. */
 export interface Overrides {
@@ -58,7 +58,7 @@ export function select(flags: Overrides, env: Environment, serviceAccount: strin
   const isAnonymous = !/^https:/i.test(server);
   const user = entry(config.users, names.user, 'user', !flags.user && (hasCredentials || isAnonymous))?.user;
   const pod = server === '' && serviceAccount !== undefined ? inCluster(env, serviceAccount) : undefined;
-  if (server === '' && !pod) throw new KubeconfigError(whyNoServer(files, contextName));
+  if (server === '' && !pod) throw whyNoServer(files, contextName);
   return {
     files,
     names,
@@ -85,17 +85,24 @@ function windowsHomes({ HOME, HOMEDRIVE, HOMEPATH, USERPROFILE }: Environment): 
   return [HOME, HOMEDRIVE && HOMEPATH && HOMEDRIVE + HOMEPATH, USERPROFILE].flatMap((home) => home || []);
 }
 
-function entry<T extends { readonly name: string }>(list: readonly T[], name: string, kind: string, mayLack = false) {
+function entry<T extends { readonly name: string }>(
+  list: readonly T[],
+  name: string,
+  kind: KubeconfigEntry,
+  mayLack = false,
+) {
   const found = list.find((each) => each.name === name);
   if (found || name === '' || mayLack) return found;
-  throw new KubeconfigError(`it has no ${kind} "${name}". Run \`kubectl config get-${kind}s\` to list the names`);
+  throw new KubeconfigError(`it has no ${kind} "${name}"`, kind);
 }
 
-function whyNoServer(files: readonly string[], context: string): string {
-  if (context !== '') return `context "${context}" has no cluster with a server`;
+function whyNoServer(files: readonly string[], context: string): KubeconfigError {
+  if (context !== '') return new KubeconfigError(`context "${context}" has no cluster with a server`);
   return files.length > 0
-    ? 'it has no current-context. Run `kubectl config use-context`'
-    : 'no file was found. Pass --kubeconfig, set KUBECONFIG, or run in a pod with a service account';
+    ? new KubeconfigError('it has no current-context', 'current-context')
+    : new KubeconfigError(
+        'no file was found. Pass --kubeconfig, set KUBECONFIG, or run in a pod with a service account',
+      );
 }
 
 function inCluster(env: Environment, folder: string) {

@@ -12,19 +12,28 @@ export interface Shell {
   readonly kubectl: typeof sh;
   /** `kubectl raft`. kubectl refuses flags before the name of a plugin. */
   readonly raft: typeof sh;
+  /** `kubectl config`, which needs no cluster. */
+  readonly config: typeof sh;
   /** The words that name the store of this StatefulSet to the plugin, with its credentials. */
   readonly store: (statefulSet: string) => readonly string[];
   /** The same for a RaftCluster. A direct query makes one up, and names its StatefulSets instead. */
   readonly target: (raftCluster: string) => readonly string[];
 }
 
+/** Puts the flags that select a cluster into every command. Otherwise a pasted one could hit another cluster. */
+export function clusterShell(flags: readonly string[]): Shell {
+  const kubeconfig = flags.filter((flag) => flag.startsWith('--kubeconfig='));
+  return {
+    kubectl: (...words) => `${sh`kubectl ${flags}`} ${sh(...words)}`,
+    raft: (...words) => `${sh`kubectl raft ${flags}`} ${sh(...words)}`,
+    config: (...words) => `${sh`kubectl ${kubeconfig} config`} ${sh(...words)}`,
+    store: (statefulSet) => [`sts/${statefulSet}`],
+    target: (raftCluster) => [raftCluster],
+  };
+}
+
 /** With the current context, and whatever the plugin can discover. */
-export const plainShell: Shell = {
-  kubectl: (...words) => `kubectl ${sh(...words)}`,
-  raft: (...words) => `kubectl raft ${sh(...words)}`,
-  store: (statefulSet) => [`sts/${statefulSet}`],
-  target: (raftCluster) => [raftCluster],
-};
+export const plainShell = clusterShell([]);
 
 /** Makes the command line of one kind of step from the names that it acts on. */
 export interface Builder<Names, Stops extends boolean = boolean> {
