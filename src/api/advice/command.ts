@@ -7,6 +7,8 @@ import { guardCommands } from './commands/guards.ts';
 import { inspectCommands } from './commands/inspect.ts';
 import { memberCommands } from './commands/members.ts';
 import { installationCommands } from './commands/plugin/installation.ts';
+import { replacementCommands } from './commands/plugin/replacement.ts';
+import { storeClientCommands } from './commands/plugin/store-clients.ts';
 import { usageCommands } from './commands/plugin/usage.ts';
 import { policyCommands } from './commands/policies.ts';
 import { repairCommands } from './commands/repairs.ts';
@@ -26,6 +28,8 @@ const builders = {
   ...accessCommands,
   ...usageCommands,
   ...installationCommands,
+  ...replacementCommands,
+  ...storeClientCommands,
   ...policyCommands,
   ...reportCommands,
 } as const;

@@ -1,5 +1,4 @@
-import { replaceCommand } from '../../api/replace-command.ts';
-import { sh } from '../../api/shell.ts';
+import { text } from '../../api/advice/text.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { SecretFlag, StoreFlags, Targets } from '../io/arguments.ts';
@@ -41,7 +40,7 @@ export async function statusReplace(
   const acceptsLosses = flags.acceptDataLoss === true;
   const [target = names[0], ...others] = kind === 'RaftCluster' ? names : storeWords({ named: names, flags: {} });
   const rest = [...others, ...storeWords({ named: [], flags }), ...(acceptsLosses ? ['--accept-data-loss'] : [])];
-  const preview = [replaceCommand(target, pod, namespace), sh`${rest}`].join(' ').trimEnd();
+  const preview = { target, flags: rest };
   const replacement = replacementOf(await readSubject(session, inspection, pod), acceptsLosses, preview);
   if (output) terminal.printData({ ...report, replacement }, output);
   else
@@ -77,7 +76,9 @@ async function storeOf({ api, namespace }: Session, name: string, given: StoreFl
 }
 
 function textOf({ summary, verdict, notes, commands }: Replacement): readonly Line[] {
-  const lines = commands.map((command, index) => verbatim(`  ${command}${index < commands.length - 1 ? ' &&' : ''}`));
+  const lines = commands.map((command, index) =>
+    verbatim(text`  ${command}${index < commands.length - 1 ? ' &&' : ''}`),
+  );
   const steps =
     lines.length > 0
       ? ['', 'Nothing was changed. Paste these commands, which stop at the first failure:', ...lines]

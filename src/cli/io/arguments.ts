@@ -1,3 +1,5 @@
+import type { Message, MessagePart } from '../../api/advice/message.ts';
+import { fromParts, partsOf } from '../../api/advice/text.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { CommandError } from './outcome.ts';
 
@@ -135,9 +137,22 @@ const flagsByField: Readonly<Record<string, string>> = {
   'members[].memberId': '--member-id',
 };
 
-/** Replaces RaftCluster fields in an operator message with the equivalent flags. */
-export function inTermsOfFlags(message: string): string {
-  return message.replaceAll(
+/** Replaces RaftCluster fields in an operator's words with the equivalent flags. It changes no command, and decides nothing. */
+export function inTermsOfFlags(message: string): string;
+export function inTermsOfFlags(message: Message): Message;
+export function inTermsOfFlags(message: Message): Message {
+  return fromParts(
+    partsOf<MessagePart>(message).map((part) => {
+      if (typeof part === 'string') return withFlags(part);
+      if (part.part === 'step') return { ...part, lead: withFlags(part.lead), tail: part.tail && withFlags(part.tail) };
+      // A driver's error has our remedy after the store's words.
+      return part.part === 'diagnosed' ? part : { ...part, text: withFlags(part.text) };
+    }),
+  );
+}
+
+function withFlags(words: string): string {
+  return words.replaceAll(
     /\bspec\.((?:store|admin|members\[\d*\])(?:\.\w+)+)/g,
     (field, path: string) => flagsByField[path.replace(/\[\d+\]/, '[]')] ?? field,
   );

@@ -1,7 +1,8 @@
 /** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
 import { render } from '../../api/advice/message.ts';
 import { explain } from '../../membership/diagnose/explain.ts';
-import { sh } from '../../api/shell.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { labelOf, someOf } from '../../api/text.ts';
@@ -10,15 +11,14 @@ import type { StopRisk } from '../../membership/data/data-policy.ts';
 import type { CheckTable } from '../../membership/model/check.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { setInRollout } from '../../membership/plan/disruption/budget/outdated-pods.ts';
+import { replacementHold } from '../../membership/plan/disruption/restart/replacement.ts';
 import { nonMemberPods } from '../../membership/plan/disruption/restart/request.ts';
 import { asRollout } from '../../membership/plan/disruption/restart/restart.ts';
-import { lowerPods } from '../../membership/plan/disruption/rollout/controller-checks.ts';
-import { severity, severityOf, symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
+import { symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
 import type { RolloutContext } from '../../membership/plan/disruption/rollout/pod-health.ts';
-import { stopRuleWithout } from '../../membership/plan/disruption/rollout/stop-rule.ts';
-import type { StopCheck } from '../../membership/plan/disruption/rollout/stop-rule.ts';
 import { showsContact } from '../../membership/state/signs-of-life.ts';
 import { holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
+import { quoteCondition } from '../io/conditions.ts';
 import { conditionOf } from '../report/report.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
@@ -52,10 +52,11 @@ function quorumVerified(
 }
 
 /** Only the operator knows the cluster's history. Empty pods that formed a new cluster look healthy in a single query. */
-function operatorAgrees({ raftCluster }: Subject): Objection | undefined {
+function operatorAgrees({ raftCluster, pod: { namespace } }: Subject): Objection | undefined {
   const health = raftCluster && conditionOf(raftCluster.status, 'QuorumHealthy');
   if (!raftCluster || health?.status === 'True') return undefined;
-  const message = `RaftCluster ${raftCluster.name} does not confirm the quorum. ${health?.message ?? 'It has no status yet.'}`;
+  const cause = health ? quoteCondition(health, { ...raftCluster, namespace }) : 'It has no status yet.';
+  const message = text`RaftCluster ${raftCluster.name} does not confirm the quorum. ${cause}`;
   return health?.status === 'False' ? unsafe(message) : unverified(message);
 }
 
@@ -92,8 +93,11 @@ function nothingElseChanges({ operator, members, isLive }: Subject, rolling: Rol
     );
   const set = isLive ? setInRollout(rolling) : undefined;
   if (!set) return undefined;
-  const status = sh`kubectl rollout status sts/${set.name} -n ${rolling.context.settings.namespace}`;
-  return unsafe(`StatefulSet ${set.name} is in a rollout. Wait for it with \`${status}\`.`);
+  const status = step(
+    { kind: 'FollowRollout', namespace: rolling.context.settings.namespace, statefulSet: set.name },
+    { lead: 'Wait for it with' },
+  );
+  return unsafe(text`StatefulSet ${set.name} is in a rollout. ${status}`);
 }
 
 /** A forced deletion does not stop a process, which would then share its identity with the new pod. */
@@ -109,19 +113,8 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
   return unsafe(`Kubernetes cannot stop pod ${pod.name}, and the store still hears from it. Power its node off first.`);
 }
 
-/** `dataRisks` replaces the checks of a restart's data, and a user who names a failing pod need not wait for it to recover. */
-const notApplicable: readonly StopCheck[] = ['storageKnown', 'pvcStays', 'noOnlyCopy', 'failureLasts'];
-
 function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext): Objection | undefined {
-  const step = { set, pod };
-  // An alarm makes every pod not Ready. The store's procedure refuses, or clears it before the pod is recreated.
-  const isOnlyAlarmed =
-    rolling.context.state.leader?.view.alarms !== undefined &&
-    lowerPods(step).every((name) => severityOf(name, rolling) < severity.notLive);
-  const checks = stopRuleWithout(isOnlyAlarmed ? [...notApplicable, 'lowerPodsReady'] : notApplicable);
-  const holds = checks.flatMap(([, check]) => check(step, rolling) ?? []);
-  // The rule takes a terminating pod for one that was restarted and has not come back.
-  const hold = holds.find(({ failingPod }) => failingPod !== pod.name);
+  const hold = replacementHold({ set, pod }, rolling);
   if (hold?.failingPod === undefined) return hold && unsafe(hold.message);
   return unsafe(`Pod ${hold.failingPod} ${symptomOf(hold.failingPod, rolling)}. Repair or replace that pod first.`);
 }

@@ -1,54 +1,52 @@
-import { allowDeletionCommand } from '../../api/deletion-guard.ts';
-import { manualManager } from '../../api/manual-change.ts';
-import { sh } from '../../api/shell.ts';
-import type { Patch } from '../../kube/body.ts';
-import type * as k8s from '../../kube/models.ts';
+import type { OtherCommand, StoppingCommand } from '../../api/advice/command.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import type { StopVerdict } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import type { Procedure } from './procedure.ts';
-import { holdFinalizer } from './subject.ts';
 import type { Subject } from './subject.ts';
 
 /**
  * The commands of a replacement, each of which needs the success of the one before. No guard is lifted: the deletion guard
  * is overridden only on objects that the next command deletes.
  */
-export function commandsFor(subject: Subject, procedure: Procedure): readonly string[] {
-  const { pod, volumes, isStranded, isHeld } = subject;
+export function commandsFor(subject: Subject, procedure: Procedure, verdict: StopVerdict): readonly Message[] {
+  const { volumes, isStranded, isHeld } = subject;
   const { preparation = [], removal = [], completion = [] } = procedure;
-  const { namespace, name } = pod;
-  const patchPod = (
-    metadata: Pick<k8s.Metadata, 'finalizers'> | { '$deleteFromPrimitiveList/finalizers': readonly string[] },
-  ) =>
-    sh`kubectl patch pod ${name} -n ${namespace} --field-manager=${manualManager} -p ${JSON.stringify({ metadata })}`;
-  const deletePod = (...flags: readonly string[]) => [
+  const { namespace, name: pod, terminating } = subject.pod;
+  // The notes before the script name the losses.
+  const deletion = (command: StoppingCommand) => sentences({ ...stoppingStep(command, bare, verdict), ...bare });
+  const deletePod = (waits: boolean) => [
     // The guard does not check a pod that is terminating already.
-    ...(pod.terminating ? [] : [allowDeletionCommand('pod', [name], namespace)]),
-    sh`kubectl delete pod ${name} -n ${namespace} ${[...(isStranded ? ['--force', '--grace-period=0'] : []), ...flags]}`,
+    ...(terminating ? [] : [scriptLine({ kind: 'AllowDeletion', namespace, type: 'pod', names: [pod] })]),
+    deletion({ kind: 'DeleteReplacedPod', namespace, pod, isForced: isStranded, waits }),
   ];
   // A terminating pod accepts no new finalizer. On a dead node it needs none, because it stays until it is forced.
-  const holds = isHeld || (procedure.stopsFirst === true && !pod.terminating);
+  const holds = isHeld || (procedure.stopsFirst === true && !terminating);
   const stop = [
-    ...(isHeld ? [] : [patchPod({ finalizers: [holdFinalizer] })]),
-    ...deletePod('--wait=false'),
-    // The kubelet sets this once the containers have stopped.
-    sh`kubectl wait pod ${name} -n ${namespace} --for=${'jsonpath={.metadata.deletionGracePeriodSeconds}=0'} --timeout=5m`,
+    ...(isHeld ? [] : [scriptLine({ kind: 'HoldPod', namespace, pod })]),
+    ...deletePod(false),
+    scriptLine({ kind: 'AwaitPodStop', namespace, pod }),
   ];
   const pvcs = volumes.data.map((pvc) => pvc.name);
+  const deletePvcs = [
+    scriptLine({ kind: 'AllowDeletion', namespace, type: 'pvc', names: pvcs }),
+    deletion({ kind: 'DeleteReplacedPvcs', namespace, pvcs }),
+  ];
   return [
-    ...volumes.data.flatMap(({ volume }) => (volume === undefined ? [] : retainCommand(volume))),
-    ...preparation,
+    ...volumes.data.flatMap(({ volume }) => (volume === undefined ? [] : scriptLine({ kind: 'RetainVolume', volume }))),
+    ...preparation.map(scriptLine),
     ...(holds ? stop : []),
-    ...removal,
-    ...(pvcs.length > 0
-      ? [allowDeletionCommand('pvc', pvcs, namespace), sh`kubectl delete pvc ${pvcs} -n ${namespace} --wait=false`]
-      : []),
-    ...(holds ? [patchPod({ '$deleteFromPrimitiveList/finalizers': [holdFinalizer] })] : deletePod()),
-    ...completion,
+    ...removal.map(scriptLine),
+    ...(pvcs.length > 0 ? deletePvcs : []),
+    ...(holds ? [scriptLine({ kind: 'ReleasePod', namespace, pod })] : deletePod(true)),
+    ...completion.map(scriptLine),
   ];
 }
 
-function retainCommand(volume: string): string {
-  const patch = JSON.stringify({
-    spec: { persistentVolumeReclaimPolicy: 'Retain' },
-  } satisfies Patch<k8s.PersistentVolume>);
-  return sh`kubectl patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
+const bare = { lead: '', form: 'bare', tail: '' } as const;
+
+/** A command without any words around it. */
+export function scriptLine(command: OtherCommand): Message {
+  return sentences(step(command, bare));
 }

@@ -1,6 +1,7 @@
 /** An etcd member's ID belongs to its volume, so the old member is removed before the pod starts on an empty one. */
-import { render } from '../../api/advice/message.ts';
-import { sh } from '../../api/shell.ts';
+import type { OtherCommand } from '../../api/advice/command.ts';
+import type { Etcdctl } from '../../api/advice/commands/plugin/store-clients.ts';
+import { text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import { labelOf } from '../../api/text.ts';
 import { memberNameOf, templateProblem } from '../../membership/assess/rejoining.ts';
@@ -9,7 +10,7 @@ import { alarmAdvice } from '../../membership/diagnose/pods/alarms.ts';
 import type { Alarm } from '../../membership/model/evidence.ts';
 import { peerUrlOf } from '../../membership/model/peer-address.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
-import { peerOf, retried, unsafe, unverified } from './procedure.ts';
+import { peerOf, unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
 import type { Subject } from './subject.ts';
 
@@ -18,20 +19,19 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
   if (objection) return objection;
   const { pod, members, workload, cluster } = subject;
   const peer = peerOf(subject);
-  const etcdctl = (args: string, of = peer.id) => etcdctlCommand(subject, peer.pod, of, args);
+  const client = etcdctlIn(subject, peer.pod, peer.id);
   // A member that was added and never started is the pod's next one.
   const old = members.find(({ neverRan }) => neverRan !== true);
   const isLeader = old !== undefined && cluster.context.state.leader?.pod === pod.name;
-  const preparation = isLeader ? [etcdctl(sh`move-leader ${peer.id}`, old.id)] : [];
-  // etcd refuses to remove a live member while another has been connected for less than 5 s.
-  const remove = (id: string) =>
-    subject.isLive ? retried(etcdctl(sh`member remove ${id}`), 3) : etcdctl(sh`member remove ${id}`);
-  const removal = [
-    ...(old ? [remove(old.id)] : []),
-    ...(alarmsOf(subject) === undefined ? [] : [etcdctl('alarm disarm')]),
+  const preparation: readonly OtherCommand[] = isLeader
+    ? [{ kind: 'ExecEtcdMoveLeader', client: etcdctlIn(subject, peer.pod, old.id), to: peer.id }]
+    : [];
+  const removal: readonly OtherCommand[] = [
+    ...(old ? [{ kind: 'ExecEtcdRemoveMember', client, member: old.id, isLive: subject.isLive } as const] : []),
+    ...(alarmsOf(subject) === undefined ? [] : [{ kind: 'ExecEtcdDisarmAlarms', client } as const]),
   ];
   if (workload.set.startup?.kind === 'joinsFixedPeers') {
-    const joining = fixedPeerJoining(subject, etcdctl);
+    const joining = fixedPeerJoining(subject, client);
     return 'verdict' in joining
       ? joining
       : { ...joining, preparation, removal: [...removal, ...(joining.removal ?? [])] };
@@ -42,12 +42,17 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
   // Such a script would discard the old data and join again on the old volume, just before that is deleted.
   const stopsFirst = workload.set.startup?.kind === 'repairsItself';
   if (!stopsFirst) return { notes, preparation, removal };
-  return { notes, preparation: isLeader ? preparation : [etcdctl('member list')], stopsFirst, removal };
+  return {
+    notes,
+    preparation: isLeader ? preparation : [{ kind: 'ExecEtcdListMembers', client }],
+    stopsFirst,
+    removal,
+  };
 }
 
 function startupObjection({ workload: { set }, ordinal, pod, cluster }: Subject): Objection | undefined {
   const problem = templateProblem(set, ordinal, cluster.context);
-  if (problem !== undefined) return unsafe(render(explain(problem, cluster)));
+  if (problem !== undefined) return unsafe(explain(problem, cluster));
   if (set.startup === undefined || set.startup.kind === 'bootstraps')
     return unverified(
       'The pod template does not show that an empty pod joins the cluster instead of starting a second one. ' +
@@ -75,8 +80,8 @@ function alarmObjection(subject: Subject): Objection | undefined {
     ({ name, members }) =>
       name === 'CORRUPT' && members.length === 1 && subject.members.some(({ id }) => id === members[0]),
   );
-  const remedy = render(alarmAdvice(alarms, subject.cluster.context.settings));
-  return isOwn ? undefined : unsafe(`Replacing ${subject.pod.name} does not clear this alarm. ${remedy}`);
+  const remedy = alarmAdvice(alarms, subject.cluster.context.settings);
+  return isOwn ? undefined : unsafe(text`Replacing ${subject.pod.name} does not clear this alarm. ${remedy}`);
 }
 
 /** etcd adds no member while another voter is down. */
@@ -86,7 +91,7 @@ function downVoter({ cluster: { context }, members }: Subject) {
 }
 
 /** Without a start script, the member is added as a learner, which does not count towards quorum while its pod starts. */
-function fixedPeerJoining(subject: Subject, etcdctl: (args: string) => string): Procedure | Objection {
+function fixedPeerJoining(subject: Subject, client: Etcdctl): Procedure | Objection {
   const { workload, pod, ordinal, members, cluster } = subject;
   const { raft, settings } = cluster.context;
   const down = downVoter(subject);
@@ -97,17 +102,17 @@ function fixedPeerJoining(subject: Subject, etcdctl: (args: string) => string): 
     );
   if (isAddedByOperator(subject)) return { notes: ['The operator adds the empty pod as a learner, and promotes it.'] };
   const notes = ['The last command waits up to 10 minutes for the new learner to catch up, and promotes it.'];
-  const promotion = (id: string) => [retried(etcdctl(`member promote ${id}`), 120)];
   const added = members.find(({ neverRan }) => neverRan === true);
   if (added?.suffrage === 'Voter') return { notes: ['The empty pod starts as the member that was added for it.'] };
-  if (added) return { notes, completion: promotion(sh`${added.id}`) };
+  if (added) return { notes, completion: [{ kind: 'ExecEtcdPromoteLearner', client, member: added.id }] };
   const peerUrl = members[0]?.peerUrl ?? peerUrlOf(pod.name, workload.set.name, raft.configuration, settings);
   if (peerUrl === undefined) return unverified(`The peer URL of ${pod.name} cannot be derived from the members.`);
   const name = memberNameOf(workload.set, ordinal, cluster.context);
-  const add = etcdctl(sh`member add ${name} --learner --peer-urls=${peerUrl}`);
-  // A pipeline has the exit status of its last command.
-  const addition = `learner=$(${add} | awk '$1 == "Member" { print $2; added = 1 } END { exit !added }')`;
-  return { notes, removal: [addition], completion: promotion('"$learner"') };
+  return {
+    notes,
+    removal: [{ kind: 'ExecEtcdAddLearner', client, name, peerUrl }],
+    completion: [{ kind: 'ExecEtcdPromoteLearner', client }],
+  };
 }
 
 function isAddedByOperator({ raftCluster, workload: { set } }: Subject): boolean {
@@ -116,8 +121,8 @@ function isAddedByOperator({ raftCluster, workload: { set } }: Subject): boolean
   return size?.set === set.name && size.addsMembers === true && automatic && !suspend;
 }
 
-/** Runs etcdctl in `pod`, against one member only: an endpoint of the pod template may lead to the member that is removed. */
-function etcdctlCommand(subject: Subject, pod: string, memberId: string, args: string): string {
+/** How to run etcdctl in `pod`, against one member only: an endpoint of the pod template may lead to the member that is removed. */
+function etcdctlIn(subject: Subject, pod: string, memberId: string): Etcdctl {
   const { workload, cluster, inspection } = subject;
   const { container, hints, set } = workload;
   const { isTls, credentials } = inspection.discovered;
@@ -128,21 +133,19 @@ function etcdctlCommand(subject: Subject, pod: string, memberId: string, args: s
     container.flag(name) ?? container.variable(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
   const files = Object.entries(isTls ? tlsFiles : {}).flatMap(([option, name]) => {
     const path = serverFile(name);
-    return path === undefined || isSet(option) ? [] : `--${option}=${path}`;
+    return path === undefined || isSet(option) ? [] : [[option, path] as const];
   });
-  // etcdctl refuses an option that is given both as a flag and as a variable.
-  const program = isSet('endpoints')
-    ? sh`env ${`ETCDCTL_ENDPOINTS=${endpoint}`} etcdctl ${files}`
-    : sh`etcdctl --endpoints=${endpoint} ${files}`;
-  const target = sh`${pod} -n ${set.namespace} -c ${container.name}`;
   const secret = credentials.password?.source;
-  if (secret?.kind !== 'Secret' || isSet('user')) return `kubectl exec ${target} -- ${program} ${args}`;
-  // Through standard input, the password reaches no process list and no audit log.
-  const template = `{{index .data ${JSON.stringify(secret.key)} | base64decode}}`;
-  const login = 'ETCDCTL_USER="$0:$(cat)" exec "$@"';
   const user = credentials.username?.value ?? stores.Etcd.auth.username;
-  const read = sh`kubectl get secret ${secret.name} -n ${set.namespace} -o go-template=${template}`;
-  return `${read} | kubectl exec -i ${target} -- ${sh`sh -c ${login} ${user}`} ${program} ${args}`;
+  return {
+    namespace: set.namespace,
+    pod,
+    container: container.name,
+    endpoint,
+    hasEndpointsVariable: isSet('endpoints'),
+    files: Object.fromEntries(files),
+    login: secret?.kind === 'Secret' && !isSet('user') ? { user, secret: secret.name, key: secret.key } : undefined,
+  };
 }
 
 /** The options of etcdctl, and the server's settings whose files it can use for them. */

@@ -1,9 +1,10 @@
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
-import { storeWords } from '../io/printed-commands.ts';
 import { etcdProcedure } from './etcd.ts';
-import { peerOf, retried, unsafe, unverified } from './procedure.ts';
+import { peerOf, unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure, ProcedureOf } from './procedure.ts';
 import type { Subject } from './subject.ts';
 
@@ -41,22 +42,21 @@ function openBaoProcedure(subject: Subject): Procedure {
   const [old] = members;
   if (!old) return { notes: [unsealing(subject)] };
   const { set, container } = workload;
-  // Through standard input, the token reaches no process list and no audit log.
-  const login = 'BAO_TOKEN=$(cat) exec "$0" "$@"';
-  const exec = sh`kubectl exec -i ${peerOf(subject).pod} -n ${set.namespace} -c ${container.name} -- sh -c ${login}`;
-  const bao = (args: string) => `printf %s "$BAO_TOKEN" | ${exec} bao ${args}`;
+  const client = { namespace: set.namespace, pod: peerOf(subject).pod, container: container.name };
   return {
     notes: ['First set BAO_TOKEN to a token that may list and remove peers.', unsealing(subject)],
-    preparation: [bao('operator raft list-peers')],
+    preparation: [{ kind: 'ExecBaoListPeers', client }],
     stopsFirst: true,
-    // The request fails during the election that follows the stop of the active node.
-    removal: [retried(bao(sh`operator raft remove-peer ${old.id}`), 12)],
+    removal: [{ kind: 'ExecBaoRemovePeer', client, member: old.id }],
   };
 }
 
-function unsealing({ inspection, workload }: Subject): string {
-  const status = sh`kubectl raft status ${storeWords(inspection.given)} -n ${workload.set.namespace}`;
-  return `Afterwards, join and unseal the pod unless it does that itself. For those commands, run \`${status}\`.`;
+function unsealing({ workload: { set } }: Subject): Message {
+  const status = step(
+    { kind: 'ShowStatus', namespace: set.namespace, raftCluster: set.name },
+    { lead: 'For those commands, run' },
+  );
+  return text`Afterwards, join and unseal the pod unless it does that itself. ${status}`;
 }
 
 function rqliteProcedure({ workload: { container }, pod }: Subject): Procedure | Objection {

@@ -1,11 +1,17 @@
 import { createHash } from 'node:crypto';
 
+import type { Command } from '../../api/advice/command.ts';
+import { render } from '../../api/advice/message.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
+import { replacementVerdict } from '../../membership/diagnose/stop-verdict.ts';
 import { firstFailure } from '../../membership/model/check.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { Verdict } from '../io/outcome.ts';
+import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { dataRisks, replacementChecks, rolloutOf } from './checks.ts';
-import { commandsFor } from './commands.ts';
+import { commandsFor, scriptLine } from './commands.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
 import { procedures } from './procedures.ts';
@@ -16,48 +22,53 @@ export interface Replacement {
   readonly pod: string;
   readonly verdict: Verdict;
   readonly summary: string;
-  readonly notes: readonly string[];
+  readonly notes: readonly Message[];
   /** What may be lost with the volume. Absent if nothing is, or if something else already forbids the replacement. */
-  readonly losses?: readonly string[];
+  readonly losses?: readonly Message[];
   /** Changes with the pod, the losses and the commands. Only if the verdict is healthy. */
   readonly plan?: string;
   /** Shell commands, to be joined with `&&`. Empty unless the verdict is healthy. */
-  readonly commands: readonly string[];
+  readonly commands: readonly Message[];
 }
 
-/** Decides whether the pod's member can be replaced now. `preview` is the command line that repeats this decision. */
-export function replacementOf(subject: Subject, acceptsLosses: boolean, preview: string): Replacement {
-  const { name: pod } = subject.pod;
-  const procedure =
-    firstFailure(replacementChecks, subject, rolloutOf(subject)) ?? procedures[subject.workload.type](subject);
-  if ('verdict' in procedure) return refused(pod, procedure);
+/** Decides whether the pod's member can be replaced now. `preview` has the arguments that repeat this decision. */
+export function replacementOf(
+  subject: Subject,
+  acceptsLosses: boolean,
+  preview: Pick<Command<'RecheckReplacement'>, 'target' | 'flags'>,
+): Replacement {
+  const { name: pod, namespace } = subject.pod;
+  const rolling = rolloutOf(subject);
+  const procedure = firstFailure(replacementChecks, subject, rolling) ?? procedures[subject.workload.type](subject);
+  if ('verdict' in procedure) return refused(subject, procedure);
   const risks = dataRisks(subject);
   const passing = risks.find(({ isLasting }) => !isLasting);
-  if (passing) return refused(pod, unverified(passing.message));
+  if (passing) return refused(subject, unverified(passing.message));
   const losses = [...risks.map(({ message }) => message), ...(procedure.losses ?? [])].map(inTermsOfFlags);
   const isLossy = losses.length > 0;
   if (isLossy && !acceptsLosses) {
     const advice =
       'Keep the volume, or see docs/guides/replace-member.md#data-on-one-member-only. To replace it anyway, pass --accept-data-loss.';
-    return { ...refused(pod, unsafe([...losses, advice].join(' '))), losses };
+    return { ...refused(subject, unsafe(sentences(...losses, advice))), losses };
   }
-  const commands = commandsFor(subject, procedure);
+  const verdict = replacementVerdict({ set: subject.workload.set, pod: subject.pod }, rolling, losses);
+  if (!verdict) throw new TypeError(`the checks have passed, but the stop rule holds ${pod}`);
+  const commands = commandsFor(subject, procedure, verdict);
   const plan = createHash('sha256')
-    .update(JSON.stringify([subject.pod.uid, losses, commands]))
+    .update(JSON.stringify([subject.pod.uid, losses, commands.map((command) => render(command))]))
     .digest('hex')
     .slice(0, 10);
-  // The commands may be pasted long after they were printed, or twice.
-  const recheck = `${preview} -o json | grep ${plan} >/dev/null || ! echo 'The state has changed. Run the preview again.'`;
+  const recheck = scriptLine({ kind: 'RecheckReplacement', namespace, pod, ...preview, plan });
   return {
     pod,
     verdict: 'healthy',
     summary: `Replacing ${pod} ${isLossy ? 'keeps quorum, but may lose data' : 'is safe now'}.`,
     notes: [
       quorumNote(subject, isLossy),
-      ...losses.map((loss) => `Accepted: ${loss}`),
+      ...losses.map((loss) => text`Accepted: ${loss}`),
       ...warnings(subject),
       ...volumeNotes(subject),
-      ...procedure.notes,
+      ...procedure.notes.map((note) => forUser(note, subject)),
     ],
     ...(isLossy && { losses }),
     plan,
@@ -65,9 +76,14 @@ export function replacementOf(subject: Subject, acceptsLosses: boolean, preview:
   };
 }
 
-function refused(pod: string, { verdict, message }: Objection): Replacement {
+function refused(subject: Subject, { verdict, message }: Objection): Replacement {
+  const { name: pod } = subject.pod;
   const summary = `Replacing ${pod} ${verdict === 'unknown' ? 'is not known to be safe' : 'is not safe now'}.`;
-  return { pod, verdict, summary, notes: [inTermsOfFlags(message)], commands: [] };
+  return { pod, verdict, summary, notes: [forUser(message, subject)], commands: [] };
+}
+
+function forUser(message: Message, { inspection }: Subject): Message {
+  return reaching(inTermsOfFlags(message), viaStatefulSets(inspection.given));
 }
 
 function quorumNote({ cluster, members }: Subject, isLossy: boolean): string {

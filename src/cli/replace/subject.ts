@@ -1,4 +1,7 @@
 /** Reads everything on which the replacement of one pod's member depends. */
+import { holdFinalizer } from '../../api/advice/commands/plugin/replacement.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
 import type * as k8s from '../../kube/models.ts';
@@ -8,7 +11,6 @@ import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { Member, ReplicaPlacement } from '../../membership/model/evidence.ts';
 import { podOfMember } from '../../membership/model/identity.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
-import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { drivers } from '../../stores/drivers.ts';
@@ -25,11 +27,9 @@ import type { Pod } from '../kube/snapshot.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { readOperator } from '../restart/operator-facts.ts';
+import type { Operator } from '../restart/operator-facts.ts';
 import { readVolumes } from './volumes.ts';
 import type { Volumes } from './volumes.ts';
-
-/** Keeps a deleted pod Terminating, so that neither its container nor its successor starts before its member is removed. */
-export const holdFinalizer = 'raftcluster.dev/replacement';
 
 /** The pod to replace, in its store. */
 export interface Subject {
@@ -48,7 +48,7 @@ export interface Subject {
   /** It has `holdFinalizer` from an earlier attempt. */
   readonly isHeld: boolean;
   readonly raftCluster: StoredCluster | undefined;
-  readonly operator: OperatorFacts | undefined;
+  readonly operator: Operator | undefined;
 }
 
 /** Throws `CommandError` if the store has no such pod. */
@@ -100,10 +100,12 @@ function locate(name: string, { discovered: { group }, snapshot }: Inspection) {
     throw new CommandError(
       `${name} is outside the replicas of StatefulSet ${set.name}, so it gets no new volume. ${choices}`,
     );
+  const describe = step(
+    { kind: 'DescribeStatefulSet', namespace: set.namespace, statefulSet: set.name },
+    { condition: 'If this lasts', lead: 'see' },
+  );
   if (pod?.ownerUid !== set.uid)
-    throw new CommandError(
-      `StatefulSet ${set.name} has no pod ${name} now. If this lasts, see \`kubectl describe statefulset ${set.name} -n ${set.namespace}\`.`,
-    );
+    throw new CommandError(text`StatefulSet ${set.name} has no pod ${name} now. ${describe}`);
   return { workload, ordinal, pod };
 }
 

@@ -1,3 +1,4 @@
+import { text } from '../../api/advice/text.ts';
 import { describeTolerances } from '../../api/failure-domains.ts';
 import { formatDuration } from '../../page/time.ts';
 import { parseTime } from '../../ports/wall-time.ts';
@@ -59,7 +60,7 @@ function deletionGuardLine({ deletionGuard }: Report): readonly Line[] {
   if (!deletionGuard) return [];
   const { state, message } = deletionGuard;
   const shown = state === 'inactive' ? ({ text: state, tone: 'findings' } as const) : state;
-  return [['Deletion guard ', shown, message === undefined ? '' : `: ${message}`]];
+  return [['Deletion guard ', shown, message === undefined ? '' : text`: ${message}`]];
 }
 
 export function removalTable({ removals = [] }: Report, now: number): readonly Line[] {

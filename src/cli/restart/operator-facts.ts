@@ -1,3 +1,5 @@
+import type { Message } from '../../api/advice/message.ts';
+import { text } from '../../api/advice/text.ts';
 import { isGuardLifted } from '../../api/annotations.ts';
 import { requestedAt } from '../../controller/cache/annotation-keys.ts';
 import { projectCluster } from '../../controller/cache/projections.ts';
@@ -7,6 +9,7 @@ import { podDisruptionBudgets } from '../../kube/resource.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import { isResizing } from '../../membership/state/memory.ts';
+import { quoteCondition } from '../io/conditions.ts';
 import { Refusal } from '../io/outcome.ts';
 import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
@@ -15,8 +18,13 @@ import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { conditionOf } from '../report/report.ts';
 
+export interface Operator extends OperatorFacts {
+  /** Why the RaftCluster is stalled, if it is. */
+  readonly stall?: Message;
+}
+
 /** What the operator does with these StatefulSets. Undefined only if it is verified that no RaftCluster names one. */
-export async function readOperator(api: Api, { namespace, sets }: Snapshot): Promise<OperatorFacts | undefined> {
+export async function readOperator(api: Api, { namespace, sets }: Snapshot): Promise<Operator | undefined> {
   const objects = (await api.serves(raftClusters)) ? await api.list(raftClusters, { namespace }) : [];
   const [object, rival] = objects.filter((each) =>
     listAt(each, 'spec', 'members').some((member) => sets.has(textAt(member, 'statefulSet') ?? '')),
@@ -43,7 +51,7 @@ export async function readOperator(api: Api, { namespace, sets }: Snapshot): Pro
     isSuspended: suspend,
     isChanging: status.removal !== undefined || (status.pendingRemovals ?? []).length > 0 || (isScaling && !suspend),
     ...(stalled?.status === 'True' && {
-      stall: `RaftCluster ${name} is stalled (${stalled.reason}), and may continue to change members. ${stalled.message}`,
+      stall: text`RaftCluster ${name} is stalled (${stalled.reason}), and may continue to change members. ${quoteCondition(stalled, { ...stored, namespace })}`,
     }),
   };
 }

@@ -63,11 +63,19 @@ function allow(
   type: 'pod' | 'pvc',
   names: readonly string[],
   { namespace, overrides }: Deletion,
-  { kubectl }: Shell,
+  shell: Shell,
 ): string | undefined {
   const refused = names.filter((name) => overrides.includes(name));
-  if (refused.length === 0) return undefined;
-  return kubectl`annotate ${type} ${refused} -n ${namespace} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
+  return refused.length === 0 ? undefined : allowDeletion(type, refused, namespace, shell);
+}
+
+export function allowDeletion(
+  type: 'pod' | 'pvc',
+  names: readonly string[],
+  namespace: string,
+  { kubectl }: Shell,
+): string {
+  return kubectl`annotate ${type} ${names} -n ${namespace} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
 }
 
 function deletePods({ namespace, pods }: Deletion & { readonly pods: readonly string[] }, { kubectl }: Shell): string {
