@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import type { Session } from '../../src/cli/kube/session.ts';
 import { RestartLease } from '../../src/cli/restart/lease.ts';
+import { render } from '../../src/api/advice/message.ts';
 import { Restarter } from '../../src/cli/restart/restarter.ts';
 import type { RestarterOptions } from '../../src/cli/restart/restarter.ts';
 import type { Poll } from '../../src/cli/restart/store.ts';
@@ -229,7 +230,7 @@ async function logOfRestart(downtime: number, pod: object, harness = new Harness
   const returnsAt = world.monotonic + downtime;
   harness.pods.set('arc-2', { name: 'arc-2', namespace: 'db', ownerName: 'arc', revision: 'old', ...pod });
   harness.onSleep = () => world.pod('arc-2', { uid: 'replaced', ready: world.monotonic >= returnsAt });
-  await harness.run({}, { timeout: Infinity, log: (line) => lines.push(line) });
+  await harness.run({}, { timeout: Infinity, log: (line) => lines.push(render(line)) });
   return lines;
 }
 

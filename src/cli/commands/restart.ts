@@ -1,12 +1,14 @@
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { CommandError, wordsOf, Refusal } from '../io/outcome.ts';
+import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { storeWords } from '../io/printed-commands.ts';
-import type { StoreArguments } from '../io/printed-commands.ts';
+import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { table } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
@@ -14,6 +16,7 @@ import type { Snapshot } from '../kube/snapshot.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
 import { RestartLease } from '../restart/lease.ts';
+import { stalledChange } from '../restart/operator-facts.ts';
 import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
 import { lostMember } from '../restart/rejoin.ts';
 import { Restarter } from '../restart/restarter.ts';
@@ -50,12 +53,12 @@ export async function restart(session: Session, { kind, names }: Targets, flags:
     throw new CommandError('There is no terminal to confirm the plan. Pass --yes, or --dry-run to see it.');
   const report: Report = { plan: [], evicted: [] };
   const { verdict, message } = await planAndRun(session, names, flags, report).then(
-    (text) => ({ verdict: 'healthy', message: text }) as const,
+    (done) => ({ verdict: 'healthy', message: done }) as const,
     (error: unknown) => {
       const evicted = report.evicted.length > 0 ? ` Evicted so far: ${report.evicted.join(', ')}.` : '';
       return {
         verdict: error instanceof Refusal ? 'findings' : 'unknown',
-        message: wordsOf(error) + evicted,
+        message: reaching(text`${messageOf(error)}${evicted}`, viaStatefulSets({ named: names, flags })),
       } as const;
     },
   );
@@ -72,7 +75,9 @@ async function planAndRun(
   report: Report,
 ): Promise<string> {
   const { terminal, output, clock } = session;
-  const log = (line: string): void => (output ? terminal.note(line) : terminal.print([line]));
+  const via = viaStatefulSets({ named, flags });
+  const log = (line: Message): void =>
+    output ? terminal.note(reaching(line, via)) : terminal.print([reaching(line, via)]);
   const warn = (warning: string): void => {
     report.warnings = [...(report.warnings ?? []), warning];
     log(warning);
@@ -81,9 +86,9 @@ async function planAndRun(
   const inspection = await inspectNamed(session, { named, flags });
   const { usesRaft, notes } = reportFromPods(inspection);
   if (usesRaft === false)
-    throw new Refusal([...notes, 'It has no quorum to protect. Restart it with kubectl.'].join(' '));
+    throw new Refusal(sentences(...notes, 'It has no quorum to protect. Restart it with kubectl.'));
   const store = new Store(session, inspection, named, flags.dataDir);
-  const first = await firstPoll(session, store, inspection.given);
+  const first = await firstPoll(session, store, inspection.discovered.group[0].set.name);
   // In the same order for every user, so that one of two gets them all.
   const sets = [...first.snapshot.sets.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const leases = sets.map((set) => new RestartLease(session, set));
@@ -106,8 +111,11 @@ async function planAndRun(
 
   if (flags.dryRun) {
     if (earlier.some(({ isHeld }) => isHeld)) throw new Refusal('Another restart is running, or was killed.');
-    const wait = next.kind === 'waiting' && (lostMember(poll.cluster, selection) ?? next).message;
-    if (wait !== false) throw new Refusal(`The restart would wait first: ${inTermsOfFlags(wait)}`);
+    if (next.kind === 'waiting') {
+      const wait =
+        lostMember(poll.cluster, selection)?.message ?? stalledChange(poll) ?? explain(next.message, poll.cluster);
+      throw new Refusal(text`The restart would wait first: ${inTermsOfFlags(wait)}`);
+    }
     return order.length > 0 ? 'Dry run: nothing was changed.' : 'No pod needs a restart.';
   }
   if (order.length > 0 && !flags.yes) await confirm(session, named, hooks.length > 0);
@@ -125,8 +133,8 @@ async function planAndRun(
 }
 
 /** Right after an upgrade, the controller may not have reported the new revision yet. */
-async function firstPoll({ clock, namespace }: Session, store: Store, given: StoreArguments): Promise<Poll> {
-  const status = sh`kubectl raft status ${storeWords(given)} -n ${namespace}`;
+async function firstPoll({ clock, namespace }: Session, store: Store, raftCluster: string): Promise<Poll> {
+  const status = step({ kind: 'ShowStatus', namespace, raftCluster }, { lead: 'For details, run' });
   for (let attempt = 0; attempt < 10; attempt++, await clock.sleep(1000)) {
     const poll = await store.poll();
     const {
@@ -135,9 +143,7 @@ async function firstPoll({ clock, namespace }: Session, store: Store, given: Sto
     } = poll.cluster.context;
     const credentialFlag = settings.store.auth.password ? '--password-secret' : '--token-secret';
     if (problem?.reason === 'AdminUnauthorized' || problem?.reason === 'AdminForbidden')
-      throw new CommandError(
-        `The store needs valid credentials: pass ${credentialFlag}. For details, run \`${status}\`.`,
-      );
+      throw new CommandError(text`The store needs valid credentials: pass ${credentialFlag}. ${status}`);
     const sets = [...poll.snapshot.sets.values()];
     if (sets.every((set) => set.observedGeneration >= set.generation && set.revision !== undefined)) return poll;
   }

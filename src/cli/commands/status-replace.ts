@@ -1,3 +1,4 @@
+import type { Message } from '../../api/advice/message.ts';
 import { text } from '../../api/advice/text.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
@@ -75,7 +76,7 @@ async function storeOf({ api, namespace }: Session, name: string, given: StoreFl
   return { named, flags: { ...Object.fromEntries(derived), ...given } };
 }
 
-function textOf({ summary, verdict, notes, commands }: Replacement): readonly Line[] {
+function textOf({ summary, verdict, notes, commands }: Replacement<Message>): readonly Line[] {
   const lines = commands.map((command, index) =>
     verbatim(text`  ${command}${index < commands.length - 1 ? ' &&' : ''}`),
   );

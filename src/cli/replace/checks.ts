@@ -1,5 +1,4 @@
 /** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
-import { render } from '../../api/advice/message.ts';
 import { explain } from '../../membership/diagnose/explain.ts';
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
@@ -47,7 +46,7 @@ function quorumVerified(
 ): Objection | undefined {
   if (desiredBudget !== undefined) return undefined;
   const cause = (state.problem ?? state.disagreement)?.message ?? 'Another voter is impaired, or in another cluster.';
-  const message = `No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume. ${render(explain(cause, cluster))}`;
+  const message = text`No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume. ${explain(cause, cluster)}`;
   return state.quorumHealthy === 'False' ? unsafe(message) : unverified(message);
 }
 

@@ -1,6 +1,6 @@
 import type { OtherCommand, StoppingCommand } from '../../api/advice/command.ts';
 import type { Message } from '../../api/advice/message.ts';
-import { step } from '../../api/advice/step.ts';
+import { step, stoppingStep } from '../../api/advice/step.ts';
 import type { StopVerdict } from '../../api/advice/step.ts';
 import { sentences } from '../../api/advice/text.ts';
 import type { Procedure } from './procedure.ts';

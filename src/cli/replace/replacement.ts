@@ -18,17 +18,17 @@ import { procedures } from './procedures.ts';
 import type { Subject } from './subject.ts';
 
 /** The field `replacement` of the JSON and YAML output. */
-export interface Replacement {
+export interface Replacement<Words = string> {
   readonly pod: string;
   readonly verdict: Verdict;
   readonly summary: string;
-  readonly notes: readonly Message[];
+  readonly notes: readonly Words[];
   /** What may be lost with the volume. Absent if nothing is, or if something else already forbids the replacement. */
-  readonly losses?: readonly Message[];
+  readonly losses?: readonly string[];
   /** Changes with the pod, the losses and the commands. Only if the verdict is healthy. */
   readonly plan?: string;
   /** Shell commands, to be joined with `&&`. Empty unless the verdict is healthy. */
-  readonly commands: readonly Message[];
+  readonly commands: readonly Words[];
 }
 
 /** Decides whether the pod's member can be replaced now. `preview` has the arguments that repeat this decision. */
@@ -36,7 +36,7 @@ export function replacementOf(
   subject: Subject,
   acceptsLosses: boolean,
   preview: Pick<Command<'RecheckReplacement'>, 'target' | 'flags'>,
-): Replacement {
+): Replacement<Message> {
   const { name: pod, namespace } = subject.pod;
   const rolling = rolloutOf(subject);
   const procedure = firstFailure(replacementChecks, subject, rolling) ?? procedures[subject.workload.type](subject);
@@ -44,7 +44,9 @@ export function replacementOf(
   const risks = dataRisks(subject);
   const passing = risks.find(({ isLasting }) => !isLasting);
   if (passing) return refused(subject, unverified(passing.message));
-  const losses = [...risks.map(({ message }) => message), ...(procedure.losses ?? [])].map(inTermsOfFlags);
+  const losses = [...risks.map(({ message }) => message), ...(procedure.losses ?? [])].map((loss) =>
+    inTermsOfFlags(loss),
+  );
   const isLossy = losses.length > 0;
   if (isLossy && !acceptsLosses) {
     const advice =
@@ -76,7 +78,7 @@ export function replacementOf(
   };
 }
 
-function refused(subject: Subject, { verdict, message }: Objection): Replacement {
+function refused(subject: Subject, { verdict, message }: Objection): Replacement<Message> {
   const { name: pod } = subject.pod;
   const summary = `Replacing ${pod} ${verdict === 'unknown' ? 'is not known to be safe' : 'is not safe now'}.`;
   return { pod, verdict, summary, notes: [forUser(message, subject)], commands: [] };

@@ -58,8 +58,8 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
     `${live} of ${voters} voters stay live (quorum: ${quorum}).${before >= 0 ? ` ${tolerance}` : ''}`,
     ...(criticalDomain && before >= 0 ? [`Afterwards, losing ${lossOf(criticalDomain, unknown === 0)}`] : []),
     ...(isSafe ? [] : [safeStep(row, set.replicas)]),
-    ...[...risks, ...(risks.length > 0 ? scaleDownAdvice({ replicas, stopped }, report, context) : [])].map(
-      inTermsOfFlags,
+    ...[...risks, ...(risks.length > 0 ? scaleDownAdvice({ replicas, stopped }, report, context) : [])].map((note) =>
+      inTermsOfFlags(note),
     ),
     ...(room ? [room.message] : []),
     ...(set.deletesClaims === true

@@ -62,3 +62,8 @@ function isHandled({ generation, status }: StoredCluster, request: string | unde
     status.observedGeneration === generation && (request === undefined || request === status.lastHandledReconcileAt)
   );
 }
+
+/** Whatever else a restart waits for, it cannot continue before the user has dealt with this. */
+export function stalledChange({ operator }: { readonly operator: Operator | undefined }): Message | undefined {
+  return operator?.isChanging === true ? operator.stall : undefined;
+}

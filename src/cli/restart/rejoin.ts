@@ -1,6 +1,7 @@
-import { render } from '../../api/advice/message.ts';
 import { explain } from '../../membership/diagnose/explain.ts';
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import type { Absentee } from '../../membership/assess/absentees.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { describeMissingSeed } from '../../membership/assess/seeds.ts';
@@ -10,7 +11,7 @@ import type { Selection } from './selection.ts';
 
 export interface LostMember {
   readonly pod: string;
-  readonly message: string;
+  readonly message: Message;
   /** The pod stays out however often it restarts, unless its start script adds it. */
   readonly needsRepair: boolean;
 }
@@ -35,12 +36,17 @@ export function lostMember(
   const seed = seedAdvice(pod, { context });
   if (seed !== undefined) return { pod, message: seed, needsRepair: true };
   const absentee = absentees.find((each) => each.pod === pod && advised.has(each.why));
-  const advice = absentee && render(explain(absentee.message, cluster));
-  const logs = sh`kubectl logs -n ${settings.namespace} ${pod}`;
+  const advice = absentee && explain(absentee.message, cluster);
+  const logs = step(
+    { kind: 'ShowLog', namespace: settings.namespace, pods: [pod] },
+    { condition: 'If this lasts', lead: 'check' },
+  );
   const message = traits.rejoins
-    ? `Pod ${pod} is not a member now, and should join by itself. ${advice ?? `If this lasts, check \`${logs}\`.`}`
-    : `Pod ${pod} is no longer a member. A preStop hook may have removed it. ` +
-      (advice ?? `Unless its start script adds the member again, follow ${oldDataGuide}.`);
+    ? text`Pod ${pod} is not a member now, and should join by itself. ${advice ?? logs}`
+    : sentences(
+        `Pod ${pod} is no longer a member. A preStop hook may have removed it.`,
+        advice ?? `Unless its start script adds the member again, follow ${oldDataGuide}.`,
+      );
   return { pod, message, needsRepair: !traits.rejoins };
 }
 

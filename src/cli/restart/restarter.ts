@@ -1,4 +1,8 @@
+import { render } from '../../api/advice/message.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { KubeError } from '../../kube/kube-error.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import type { EvictPod, TransferLeadership } from '../../membership/model/action.ts';
 import { labelIn } from '../../membership/model/identity.ts';
 import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';
@@ -9,6 +13,7 @@ import type { Session } from '../kube/session.ts';
 import { whyAwaited } from './awaited-pod.ts';
 import { deletePod } from './delete-pod.ts';
 import type { RestartLease } from './lease.ts';
+import { stalledChange } from './operator-facts.ts';
 import { refusalFor } from './prepare.ts';
 import { lostMember } from './rejoin.ts';
 import type { LostMember } from './rejoin.ts';
@@ -23,7 +28,7 @@ export interface RestarterOptions {
   /** Milliseconds to wait after the last eviction. */
   readonly timeout: number;
   readonly interrupted: AbortSignal;
-  readonly log: (line: string) => void;
+  readonly log: (line: Message) => void;
 }
 
 /** Milliseconds between two polls. */
@@ -103,9 +108,9 @@ export class Restarter {
         continue;
       }
       const wait = inTermsOfFlags(outcome.wait);
-      if (this.#waited >= timeout) throw new Refusal(`Timed out. ${wait}`);
-      if (!shown.has(wait)) log(`Waiting: ${wait}`);
-      shown.add(wait);
+      if (this.#waited >= timeout) throw new Refusal(text`Timed out. ${wait}`);
+      if (!shown.has(render(wait))) log(text`Waiting: ${wait}`);
+      shown.add(render(wait));
     }
   }
 
@@ -113,7 +118,7 @@ export class Restarter {
     return this.#options.session.clock.now().monotonic - this.#waitingSince;
   }
 
-  async #round(): Promise<'done' | 'acted' | { readonly wait: string }> {
+  async #round(): Promise<'done' | 'acted' | { readonly wait: Message }> {
     const { session, store, selection, timeout, interrupted } = this.#options;
     await this.#renew();
     const poll = await store.poll();
@@ -128,7 +133,7 @@ export class Restarter {
       if (next.kind === 'refused') throw refusalFor(next.message, checked);
       if (this.#lost) return { wait: this.#lost.message };
       const cause = next.pod && whyAwaited(next.pod, poll, this.#waited >= Math.min(usualWait, timeout));
-      return { wait: [next.message, cause].filter(Boolean).join(' ') };
+      return { wait: sentences(stalledChange(poll) ?? explain(next.message, poll.cluster), cause) };
     }
     const [isUnchanged] = await Promise.all([store.isUnchanged(poll), this.#renew()]);
     if (!isUnchanged) return { wait: 'A pod changed during the last poll.' };
@@ -144,7 +149,7 @@ export class Restarter {
   async #replace(
     poll: Poll,
     { kind, pod, podUid }: EvictPod | DeletePod,
-  ): Promise<'acted' | { readonly wait: string }> {
+  ): Promise<'acted' | { readonly wait: Message }> {
     const { session, selection, log } = this.#options;
     const { noun, participle, done } = wording[kind];
     const stopped = kind === 'DeletePod' && poll.snapshot.pods.get(pod);
@@ -170,7 +175,7 @@ export class Restarter {
   }
 
   /** The next poll shows whether leadership moved. */
-  async #transfer(poll: Poll, action: TransferLeadership): Promise<'acted' | { readonly wait: string }> {
+  async #transfer(poll: Poll, action: TransferLeadership): Promise<'acted' | { readonly wait: Message }> {
     const { store, log } = this.#options;
     const { pod } = action.leader;
     if (++this.#transfers > maxTransfers)

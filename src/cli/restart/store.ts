@@ -5,7 +5,6 @@ import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
 import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
-import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import type { AdminNode, TransferResult } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
 import { eligiblePods } from '../inspect/inspect.ts';
@@ -18,6 +17,7 @@ import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
 import { readOperator } from './operator-facts.ts';
+import type { Operator } from './operator-facts.ts';
 import { readStorage } from './storage.ts';
 
 /** One poll of the store, with what Kubernetes showed before it. */
@@ -26,7 +26,7 @@ export interface Poll {
   readonly cluster: ClusterAssessment;
   readonly unreached: ReadonlyMap<string, string>;
   /** Read after the store. */
-  readonly operator: OperatorFacts | undefined;
+  readonly operator: Operator | undefined;
   /** Milliseconds since the oldest response was requested. */
   readonly age: () => number;
 }

@@ -35,8 +35,6 @@ export interface OperatorFacts {
   readonly isSuspended: boolean;
   /** It is removing a member or scaling, or a removal may still take effect. */
   readonly isChanging: boolean;
-  /** Why that change is stalled. */
-  readonly stall?: string;
 }
 
 export function nonVoterPods({ assessments }: ClusterAssessment): readonly string[] {

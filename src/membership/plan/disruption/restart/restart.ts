@@ -181,8 +181,7 @@ function previousPod(
 
 /** Something else is changing the store, or a pod that may be a live voter could not be queried. */
 function disturbance({ context: { facts } }: GuardContext, { operator, unreached }: Restart): string | undefined {
-  if (operator?.isChanging === true)
-    return operator.stall ?? `The operator is changing the members of RaftCluster ${operator.name}.`;
+  if (operator?.isChanging === true) return `The operator is changing the members of RaftCluster ${operator.name}.`;
   const pods = [...facts.pods.values()].filter((pod): pod is PodFacts => pod !== 'absent');
   const leaving = pods.find(({ terminating }) => terminating);
   if (leaving) return `Pod ${leaving.name} is terminating.`;

@@ -152,7 +152,6 @@ describe('nothing is evicted', () => {
     ['beside a second cluster, without history', stray(store(), 'arc-2'), {}, /^waiting: .*No quorum is verified/],
     ['if any PVC is being deleted', withStorage(deletingPvc('arc-0')), {}, /^refused: .*PVC data-arc-0/],
     ['that could not rejoin with an empty volume', withStorage(withoutPvc, false), {}, /^refused: .*cannot rejoin/],
-    ['during a stalled change', store(), operator({ isChanging: true, stall: 'Stalled.' }), /^waiting: Stalled/],
     ['if the StatefulSet is gone', store().missing('arc'), {}, /^waiting: /],
     ['of two voters', store(2), {}, /^refused: The store cannot spare a voter/],
     ['beside two dead voters', store(5, { replicas: 3 }), { scope: all }, /^refused: .*3 must stay available/],
