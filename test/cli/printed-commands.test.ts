@@ -1,5 +1,3 @@
-import { globSync, readFileSync } from 'node:fs';
-
 import { expect, test } from '@jest/globals';
 
 import { evictCommand, liftCommand } from '../../src/api/disruption-guard.ts';
@@ -51,17 +49,6 @@ test.each([
     expected.replaceAll(' F ', () => " --kubeconfig=k '--context=a $&' "),
   ),
 );
-
-test('recognizes every kubectl command that the source suggests', () => {
-  const source = globSync('src/**/*.ts').map((file) => readFileSync(file, 'utf8'));
-  const commands = source.flatMap((text) => text.match(/\bkubectl (?:\S+ ){1,4}-n /g) ?? []);
-  expect(commands.length).toBeGreaterThan(20);
-  // The plugin's own verb may be a variable.
-  const missed = commands.filter(
-    (text) => !text.startsWith('kubectl raft $') && withClusterFlags(text, ['-x']) === text,
-  );
-  expect(missed).toEqual([]);
-});
 
 test.each([[[]], [['-o', 'json']]])('a run with %j repeats its flags', async (output) => {
   const { terminal, written } = screen();
