@@ -113,7 +113,7 @@ function requireEveryMember(inspection: Inspection, { name, members, namespace }
   const { tokenSecret, tokenFile, passwordSecret, clientCertSecret } = given.flags;
   const isNamed = (tokenSecret ?? tokenFile ?? passwordSecret ?? clientCertSecret) !== undefined;
   const lead = isNamed ? 'To send the credential there too, run' : 'Add a flag that names the credential to';
-  const retry = step({ kind: 'PrintManifest', namespace, statefulSet: name, hasGuards }, { lead });
+  const retry = step({ kind: 'RepeatInit', namespace, statefulSet: name, hasGuards }, { lead });
   const message = text`The manifest would leave out ${skipped.join(', ')}, which may have members of this cluster. ${retry}`;
   throw new CommandError(reaching(message, viaStatefulSets(withEverySet(inspection))));
 }

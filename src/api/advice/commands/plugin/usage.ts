@@ -16,7 +16,7 @@ export const usageCommands = {
     ({ entry }, { config }) => config`get-${entry}s`,
   ),
   ChooseContext: local<object>('Changes', (_, { config }) => config`use-context`),
-  PrintManifest: local<OfStatefulSet & { readonly hasGuards: boolean }>(
+  RepeatInit: local<OfStatefulSet & { readonly hasGuards: boolean }>(
     'Reads',
     ({ namespace, statefulSet, hasGuards }, { raft, target }) =>
       raft`init ${hasGuards ? ['--guards'] : []} ${target(statefulSet)} -n ${namespace}`,
