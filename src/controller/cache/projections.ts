@@ -117,6 +117,7 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
   const ip = hasEnded(field(object, 'status')) ? undefined : field(field(object, 'status'), 'podIP');
   const stopped = stoppedContainers(object);
   const problem = problemIn(field(object, 'status'));
+  const createdAt = timeOf(object.metadata.creationTimestamp);
   const startedAt = latestStart(field(object, 'status'));
   const startingSince = startingSinceOf(field(object, 'status'), startedAt);
   const subdomain = field(field(object, 'spec'), 'subdomain');
@@ -140,6 +141,7 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
+    ...(createdAt !== undefined && { createdAt }),
     ...(startedAt > 0 && { startedAt }),
     ...(startingSince !== undefined && { startingSince }),
   };

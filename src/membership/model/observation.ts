@@ -193,6 +193,8 @@ export interface PodFacts extends Placement {
   readonly stopped?: 'all' | readonly number[];
   /** Why Kubernetes cannot run the pod or one of its containers, in its own word, such as `Unschedulable`. No action depends on it. */
   readonly problem?: string;
+  /** In wall milliseconds of the API server. No removal depends on it. */
+  readonly createdAt?: number;
   /** When its newest running container started, in wall milliseconds of the node. No removal depends on it. */
   readonly startedAt?: number;
   /** Since when it has been starting, if it has not been Ready since, in wall milliseconds of the node. No removal depends on it. */

@@ -12,3 +12,8 @@ test.each([
   const pod = { metadata: { name: 'arc-0', uid: 'uid', resourceVersion: '1' }, status };
   expect(projectPod(pod).startedAt).toBe(startedAt);
 });
+
+test('a pod keeps the time of its creation', () => {
+  const pod = { metadata: { name: 'arc-0', uid: 'uid', resourceVersion: '1', creationTimestamp: early } };
+  expect(projectPod(pod).createdAt).toBe(Date.parse(early));
+});

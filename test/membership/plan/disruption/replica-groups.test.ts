@@ -209,6 +209,25 @@ describe('the budget of a store with replica groups', () => {
     expect(evictionIn(guard) !== undefined).toBe(isReplaced);
   });
 
+  test.each([
+    [57_000, true],
+    [56_999, false],
+  ])(
+    'after an operator restart, decides on a revert for a pod of 60 s that was unheard for %d ms',
+    (silentFor, isReplaced) => {
+      const guard = guarded(5, { rollouts: true }, natsCluster(5));
+      const { world } = guard;
+      world.storage.set('arc-4', withoutPvc);
+      const createdAt = world.now().wall - 30_000;
+      stop(world, 'arc-4', { revision: 'bad', createdAt });
+      const records = new Map([['arc-4', { silentFor, isPresumed: false }]]);
+      listing(world.responds('arc-0', { replicas: current, records }), [copiedOn(0, 1)], { silent: [4] });
+      guard.settle();
+      world.after(30_000);
+      expect(guard.settle()?.kind === 'EvictPod').toBe(isReplaced);
+    },
+  );
+
   test('explains why a fix does not reach a live pod that is not Ready beside a dead voter, and offers an override', () => {
     const guard = guarded(5, { rollouts: true }, natsCluster(5));
     guard.world

@@ -12,7 +12,7 @@ import type { Memory } from '../../../state/memory.ts';
 import { desiredBudgetOf, joiningPods, unverifiedPods, without } from '../budget/desired-budget.ts';
 import { isStopped, knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
-import { setInRollout } from '../budget/outdated-pods.ts';
+import { isOutdated, setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { listed } from '../describe.ts';
 import { onlyCopiesOn } from '../rollout/data-checks.ts';
@@ -79,7 +79,7 @@ export function planRestart(cluster: ClusterAssessment, restart: Restart): Resta
   if (previous) return { ...about, next: previous };
   const due = nextStep(steps, rolling);
   if (!due) return { ...about, next: rolling.desiredBudget ? { kind: 'done' } : waiting(whyUnverified(rolling)) };
-  const wait = disturbance(rolling, restart);
+  const wait = disturbance(due.step, rolling, restart);
   if (wait !== undefined) return { ...about, next: waiting(wait) };
   const next = due.hold ? explain(due.hold, rolling) : replace(due.step, rolling, restart);
   return { ...about, next, isDue: true };
@@ -180,12 +180,15 @@ function previousPod(
 }
 
 /** Something else is changing the store, or a pod that may be a live voter could not be queried. */
-function disturbance({ context: { facts } }: GuardContext, { operator, unreached }: Restart): string | undefined {
+function disturbance(due: RolloutStep, guarded: GuardContext, { operator, unreached }: Restart): string | undefined {
+  const { facts } = guarded.context;
   if (operator?.isChanging === true) return `The operator is changing the members of RaftCluster ${operator.name}.`;
   const pods = [...facts.pods.values()].filter((pod): pod is PodFacts => pod !== 'absent');
   const leaving = pods.find(({ terminating }) => terminating);
   if (leaving) return `Pod ${leaving.name} is terminating.`;
-  const hidden = pods.find(({ name, ready }) => ready === true && unreached.has(name));
+  // A pod that hangs on a bad template is Ready if it has no probe. A quorum without it makes its own update safe.
+  const spared = guarded.desiredBudget !== undefined && isOutdated(due.pod, due.set) ? due.pod.name : undefined;
+  const hidden = pods.find(({ name, ready }) => ready === true && unreached.has(name) && name !== spared);
   return hidden && `Pod ${hidden.name} is Ready, but its state is unknown. ${unreached.get(hidden.name)}`;
 }
 

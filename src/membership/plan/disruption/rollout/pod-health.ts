@@ -1,5 +1,6 @@
 import { nounOf } from '../../../data/evacuation-checks.ts';
 import { verifiedIn } from '../../../model/budget.ts';
+import { memberOfPod } from '../../../model/identity.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
 import type { Memory } from '../../../state/memory.ts';
@@ -100,9 +101,21 @@ export function failedBesideQuorum(pod: PodFacts, { failingSince }: RolloutConte
   return failingSince?.has(timerKey(pod, 'besideQuorum')) === true;
 }
 
-/** The pod has been watched since it was created, and was live in no poll. */
-export function wasNeverLive(pod: PodFacts, { failingSince }: RolloutContext): boolean {
-  return failingSince?.has(timerKey(pod, 'neverLive')) === true;
+/** The pod has been watched since it was created and was live in no poll, or the leader has not heard from it since then. */
+export function wasNeverLive(pod: PodFacts, rolling: RolloutContext): boolean {
+  return rolling.failingSince?.has(timerKey(pod, 'neverLive')) === true || isUnheardSinceCreation(pod, rolling);
+}
+
+/** Covers the age of the leader's report and the rounding of `createdAt`. No pod joins and takes on data that quickly. */
+const creationMargin = 3000;
+
+/** Unlike the timers, the leader's record survives a restart of the operator. */
+function isUnheardSinceCreation(pod: PodFacts, { verifiedCluster, context }: RolloutContext): boolean {
+  if (!verifiedCluster?.leader || pod.createdAt === undefined) return false;
+  const member = memberOfPod(pod.name, verifiedCluster.configuration, context.settings);
+  const record = member && verifiedCluster.leader.view.records.get(member.id);
+  if (!member || verifiedCluster.live.has(member.id) || !record || !('silentFor' in record)) return false;
+  return record.silentFor + creationMargin >= context.now.wall - pod.createdAt;
 }
 
 /** What is wrong with a pod that is not healthy, and the remedy. */

@@ -132,6 +132,15 @@ describe('a running pod is evicted as broken', () => {
     expect(outcome(store().hangs('arc-1'), { unreached })).toContain('Pod arc-1 is Ready, but its state is unknown.');
   });
 
+  test.each([
+    [['arc-1'], 'evict arc-1-uid after 30s'],
+    [['arc-1', 'arc-2'], 'is Ready, but its state is unknown.'],
+  ])('and a Ready pod that hangs on an outdated template, beside a quorum only: %j', (pods, expected) => {
+    const unreached = new Map(pods.map((pod) => [pod, 'Nothing listens.']));
+    const world = store(3, { strategy: 'OnDelete' }).pod('arc-1', { revision: 'bad' });
+    expect(outcome(world.hangs(...pods), { unreached })).toContain(expected);
+  });
+
   test('but not in favour of a stray cluster, while the real one is out of reach', () => {
     const world = store().notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2');
     expect(outcome(world)).toMatch(/^waiting: .*No quorum is verified/);
