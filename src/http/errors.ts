@@ -117,7 +117,8 @@ const descriptions: Readonly<Record<HttpErrorCode | Diagnosis, string>> = {
 export function httpError(code: HttpErrorCode, request: HttpRequest, cause?: unknown, detail = 'Error'): HttpError {
   const problem = code === 'tls' ? tlsProblemOf(detail) : undefined;
   const suffix = detail === 'Error' ? '' : ` (${detail})`;
-  const message = `${request.method} ${request.origin}: ${descriptions[problem ?? code]}${suffix}`;
+  const target = request.isTunnelled ? '' : `${request.method} ${request.origin}: `;
+  const message = `${target}${descriptions[problem ?? code]}${suffix}`;
   const isPlainReset = code === 'reset' && request.origin.startsWith('http:');
   return new HttpError(code, message, withoutData(cause), isPlainReset ? 'mayRequireTls' : problem);
 }

@@ -24,6 +24,8 @@ export interface HttpRequest {
   readonly origin: string;
   /** The UID of the pod at `origin`. A connection or TLS session is reused only for the same peer and `host` header. */
   readonly peer?: string;
+  /** It goes through a tunnel, so an error does not name `origin`, which it never reached. */
+  readonly isTunnelled?: true;
   /** Path and query, already encoded. */
   readonly path: string;
   /** A `host` header also overrides the client's `serverName` for verifying the server's certificate. */

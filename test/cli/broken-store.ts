@@ -58,7 +58,7 @@ export class BrokenStore {
   }
 
   fail(pod: string, failure: ReadFailure, message: string): void {
-    this.world.responds(pod, { kind: 'failed', failure, message: `POST https://10.0.0.1:2379: ${message}` });
+    this.world.responds(pod, { kind: 'failed', failure, message });
   }
 
   /** A minute after the failure. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { liftCommand } from '../../src/api/disruption-guard.ts';
+import { render } from '../../src/api/advice/message.ts';
 import { checkRaftCluster } from '../../src/cli/check/raft-cluster.ts';
 import { status } from '../../src/cli/commands/status.ts';
 import { fakeCluster, metadataOf } from './fake-cluster.ts';
@@ -34,11 +34,27 @@ function raftCluster(last: object = {}, ...more: readonly object[]) {
     ...(ordinal === 2 && last),
   }));
   const conditions = [{ type: 'Ready' }, { type: 'QuorumHealthy' }, ...more].map((each) => ({ ...common, ...each }));
+  const findings: object[] = [
+    { source: 'Member', cause: 'InRange', subjects: ['db-2'], state: [{ text: message, isDetail: true }] },
+  ];
   return {
     metadata: metadataOf('db'),
     spec: { store: { type: 'Etcd' }, members: [{ statefulSet: 'db' }] },
-    status: { observedGeneration: 1, leader: 'db-0', voters: 3, liveVoters: 2, quorum: 2, members, conditions },
+    status: {
+      observedGeneration: 1,
+      leader: 'db-0',
+      voters: 3,
+      liveVoters: 2,
+      quorum: 2,
+      members,
+      conditions,
+      findings,
+    },
   };
+}
+
+function withFindings(object: ReturnType<typeof raftCluster>, ...findings: object[]) {
+  return { ...object, status: { ...object.status, findings } };
 }
 
 const running = { state: { running: {} }, ready: true };
@@ -113,16 +129,23 @@ test('a store without a running pod is a finding', async () => {
   expect(out.match(/Insufficient cpu/g)).toHaveLength(1);
 });
 
+const lostDisk = {
+  source: 'Member',
+  cause: 'MayHaveLostDisk',
+  subjects: ['db-2'],
+  state: [{ text: 'It may have lost its volume.' }],
+};
+
 test.each([
-  [{}, /^db-2: Not live\. Container etcd is crash-looping.*--previous`\.$/],
-  [{ reason: 'MayHaveLostDisk', message: 'It may have lost its volume.' }, /OOMKilled.* lost its volume\.$/],
-])('check fails for a member that is not live, with %j', async (row, cause) => {
+  [raftCluster(), /^db-2: Not live\. Container etcd is crash-looping.*--previous`\.$/],
+  [withFindings(raftCluster(), lostDisk), /OOMKilled.* lost its volume\.$/],
+  [withFindings(raftCluster({ message: 'An older operator.' })), /--previous`\. An older operator\.$/],
+])('check fails for a member that is not live (%#)', async (object, cause) => {
   const { api } = await statusOf('RaftCluster', { 2: withContainers(crashed) });
-  expect(await checkRaftCluster(api, raftCluster(row), [])).toContainEqual({
-    check: 'RaftCluster demo/db, members',
-    verdict: 'findings',
-    message: expect.stringMatching(cause),
-  });
+  const result = (await checkRaftCluster(api, object, [])).find(
+    ({ check }) => check === 'RaftCluster demo/db, members',
+  );
+  expect([result?.verdict, render(result?.message ?? '')]).toEqual(['findings', expect.stringMatching(cause)]);
 });
 
 test('status and check name a live member whose streams are unhealthy', async () => {
@@ -137,19 +160,21 @@ test('status and check name a live member whose streams are unhealthy', async ()
 });
 
 test('a live member whose streams lag has its repair as the next step', async () => {
-  const advice = 'If this lasts, restart it with `kubectl raft restart sts/db -n demo --pod=db-2`.';
-  const { out } = await statusOf(
-    'RaftCluster',
-    {},
-    raftCluster({ live: true, replicaProblem: 'NotCurrent', message: advice }),
-  );
+  const steps = [{ kind: 'RestartPods', risk: 'Changes', statefulSet: 'db', pods: ['db-2'], lead: 'Restart it with' }];
+  const finding = { source: 'Member', cause: 'ReplicaNotCurrent', subjects: ['db-2'], state: [], steps };
+  const object = withFindings(raftCluster({ live: true, replicaProblem: 'NotCurrent' }), finding);
+  const { out } = await statusOf('RaftCluster', {}, object);
   expect(out).toMatch(/Not current in all[^]*\n {4}kubectl raft restart sts\/db --store=Etcd -n demo --pod=db-2\n/);
 });
 
 describe('a guard that blocks', () => {
-  const lift = `To lift the guard, run \`kubectl raft guard lift db -n demo\`. Without the plugin: ${liftCommand('db', 'demo')}`;
-  const guard = { type: 'DisruptionGuarded', reason: 'EvictionsBlocked', message: `It refuses. ${lift}` };
-  const blocked = raftCluster({ live: true }, guard);
+  const guard = { type: 'DisruptionGuarded', reason: 'EvictionsBlocked' };
+  const blocked = withFindings(raftCluster({ live: true }, guard), {
+    source: 'DisruptionGuard',
+    cause: 'EvictionsBlocked',
+    state: [{ text: 'It refuses. ' }],
+    steps: [{ kind: 'LiftGuard', risk: 'MayLoseQuorum', lead: 'To lift the guard, run' }],
+  });
   const offer = /\n\nTo lift the guard, run:\n {4}kubectl raft guard lift db -n demo\n/;
 
   async function screenOf(node: object, { forbidden = [] as string[], isWide = false, object = blocked } = {}) {
@@ -165,7 +190,6 @@ describe('a guard that blocks', () => {
       const out = await screenOf(node);
       expect(out).toContain('Node node-1 is cordoned, so a drain may be waiting. EvictionsBlocked: It refuses.');
       expect(out).toMatch(offer);
-      expect(out).not.toContain('annotate');
     },
   );
 
@@ -195,6 +219,7 @@ describe('a guard that blocks', () => {
 
 test('a message that a condition and a member share is printed once', async () => {
   const stalled = { type: 'Stalled', reason: 'DataAtRisk', message: 'db-2: It holds the only copy.' };
-  const { out } = await statusOf('RaftCluster', {}, raftCluster({ message: 'It holds the only copy.' }, stalled));
+  const row = { verdict: 'Blocked', reason: 'DataAtRisk', message: 'It holds the only copy.' };
+  const { out } = await statusOf('RaftCluster', {}, withFindings(raftCluster(row, stalled)));
   expect(out.match(/only copy/g)).toHaveLength(1);
 });

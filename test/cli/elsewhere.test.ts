@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { status } from '../../src/cli/commands/status.ts';
-import type { Report } from '../../src/cli/report/report.ts';
+import type { ReportData } from '../../src/cli/report/data.ts';
 import { etcdContainer, fakeCluster, metadataOf } from './fake-cluster.ts';
 import type { Responder } from './fake-cluster.ts';
 
@@ -12,7 +12,7 @@ interface Store {
   readonly outlivedPod?: boolean;
 }
 
-async function reportOn({ isConnected = false, leads = false, outlivedPod = false }: Store): Promise<Report> {
+async function reportOn({ isConnected = false, leads = false, outlivedPod = false }: Store): Promise<ReportData> {
   const members = [0, 1, 2, 3].map((n) => ({
     ID: `${n + 10}`,
     name: `db-${n}`,
@@ -33,7 +33,7 @@ async function reportOn({ isConnected = false, leads = false, outlivedPod = fals
   const objects = { raftclusters: outlivedPod ? [raftCluster] : [] };
   const { session, written } = await fakeCluster({ containers: [etcdContainer], pods, objects, output: 'json' });
   await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
-  return JSON.parse(written.out) as Report;
+  return JSON.parse(written.out) as ReportData;
 }
 
 test('a silent member without a pod is dead', async () => {

@@ -7,7 +7,7 @@ import { profiles } from '../../src/cli/discover/stores.ts';
 import { inspectNamed } from '../../src/cli/inspect/inspect.ts';
 import { withNodes } from '../../src/cli/inspect/observe.ts';
 import { Tunnels } from '../../src/cli/inspect/tunnels.ts';
-import type { Report } from '../../src/cli/report/report.ts';
+import type { ReportData } from '../../src/cli/report/data.ts';
 import { streamWarnings } from '../../src/cli/restart/streams.ts';
 import { drivers } from '../../src/stores/drivers.ts';
 import { peerIdOf } from '../../src/stores/nats/peer-id.ts';
@@ -18,7 +18,7 @@ import type { FakeNats } from './fake-nats.ts';
 async function reportOn(nats: FakeNats, flags: StatusFlags = {}) {
   const { session, written, ...rest } = await fakeNats({ ...nats, cluster: { ...nats.cluster, output: 'json' } });
   await status(session, { kind: 'StatefulSet', names: ['db'] }, flags);
-  const report = JSON.parse(written.out) as Report;
+  const report = JSON.parse(written.out) as ReportData;
   return { ...rest, written, report, notes: report.notes.join('\n'), preview: report.preview };
 }
 

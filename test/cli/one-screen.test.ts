@@ -1,6 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { firstStepIn } from '../../src/cli/report/first-step.ts';
+import type { Message } from '../../src/api/advice/message.ts';
+import { step } from '../../src/api/advice/step.ts';
+import { sentences } from '../../src/api/advice/text.ts';
+import { found } from '../../src/cli/report/findings.ts';
 import type { Report } from '../../src/cli/report/report.ts';
 import { screenText } from '../../src/cli/report/screen.ts';
 import { reportText } from '../../src/cli/report/text.ts';
@@ -222,15 +225,22 @@ test('a large store shows the members that need attention, and counts the others
   expect(text).toMatch(/^etcd-0 +leader [^]*^etcd-29 .* not live.*\n24 more members, 24 of them live\.$/m);
 });
 
+function withCauses(...causes: readonly Message[]): Report {
+  return {
+    ...reportOn(three, majorityCrashed),
+    findings: causes.map((each) => found('QuorumLost', 'QuorumLost', each)),
+  };
+}
+
 describe('a message that does not fit', () => {
   const filler = 'This sentence takes up most of a line of the screen, as many do. '.repeat(20);
-  const scale = 'Run `kubectl scale sts/etcd --replicas=3`.';
-  const withCauses = (...causes: readonly string[]) => ({ ...reportOn(three, majorityCrashed), causes, notes: causes });
+  const command = { kind: 'ScaleStatefulSet', namespace: 'db', statefulSet: 'etcd', replicas: 3 } as const;
+  const scale = step(command, { lead: 'Run' });
 
   test.each([
-    ['before it', [`${filler}Check the volumes first. ${scale}`]],
-    ['after it', [`${scale} ${filler}That erases its data.`]],
-    ['in an earlier message', [`${filler}Do not scale up.`, scale]],
+    ['before it', [sentences(`${filler}Check the volumes first.`, scale)]],
+    ['after it', [sentences(scale, `${filler}That erases its data.`)]],
+    ['in an earlier message', [`${filler}Do not scale up.`, sentences(scale)]],
   ])('only looks at a pod if the warning about a command is %s', (_, causes) => {
     const { rows, commands, text } = shown(withCauses(...causes));
     expect([rows < 24, commands]).toEqual([true, ['kubectl logs -n db etcd-1 --previous']]);
@@ -239,40 +249,37 @@ describe('a message that does not fit', () => {
 
   test('is whole in the full report', () => {
     const { terminal, written } = screen({ env: { COLUMNS: '2000' } });
-    terminal.print(reportText(withCauses(`${filler}${scale}`), 0));
-    expect(written.out).toContain(`${filler}Run:\n    kubectl scale sts/etcd --replicas=3\n`);
+    terminal.print(reportText(withCauses(sentences(filler.trim(), scale)), 0));
+    expect(written.out).toContain(`${filler}Run:\n    kubectl scale statefulset/etcd -n db --replicas=3\n`);
   });
 });
 
-test.each([
-  [
-    'a-0: Down. Check `kubectl logs a-0`. Keep it. a-1: Down. Check `kubectl logs a-1`.',
-    { state: 'a-0: Down.', step: 'Check `kubectl logs a-0`. Keep it.', hasMore: true },
-  ],
-  [
-    'Down. It is new. If that is why, run `kubectl rollout undo sts/a`.',
-    { state: 'Down.', step: 'It is new. If that is why, run `kubectl rollout undo sts/a`.', hasMore: false },
-  ],
-  ['It is down.', { state: 'It is down.', hasMore: false }],
-  [
-    'Down. Run `kubectl get pods`. That is safe.',
-    { state: 'Down.', step: 'Run `kubectl get pods`. That is safe.', hasMore: false },
-  ],
-  [
-    'Down. Check (kubectl get pvc). If not, stop. Only if so, run: kubectl scale sts/a',
-    { state: 'Down.', step: 'Check (kubectl get pvc). If not, stop.', hasMore: true },
-  ],
-  [
-    'Join: `vault a`. Then unseal: `vault b`.',
-    { state: '', step: 'Join: `vault a`. Then unseal: `vault b`.', hasMore: false },
-  ],
-])('the first step of "%s"', (message, parts) => expect(firstStepIn(message)).toEqual(parts));
+describe('the next step', () => {
+  const names = { namespace: 'db', pods: ['a-0'] };
+  const log = step({ kind: 'ShowLog', ...names }, { lead: 'Check' });
+  const describePod = (isSequel?: true) => step({ kind: 'DescribePod', ...names }, { lead: 'Run', isSequel });
+  const revert = step({ kind: 'RevertTemplate', statefulSet: 'a' }, { lead: 'Revert it' });
+
+  test('keeps its warning, and leaves out later steps', () =>
+    expect(shown(withCauses(sentences('Down.', log, 'Keep it.', describePod()))).text).toMatch(
+      /\nDown\.\n[^]*\nCheck:\n {4}kubectl logs -n db a-0\n {2}Keep it\.\nFor the next steps, add -o wide\.\n$/,
+    ));
+
+  test('includes its second half', () =>
+    expect(shown(withCauses(sentences(log, describePod(true)))).commands).toHaveLength(2));
+
+  test('follows a step that is only described, which stays with its cause', () => {
+    const { above, commands } = shown(withCauses(sentences('New.', revert), sentences('Down.', revert, log)));
+    expect(above).toContain('\nNew. Revert it.\nDown. Revert it.\n');
+    expect(commands).toEqual(['kubectl logs -n db a-0']);
+  });
+});
 
 test('a URL of the manual is shown whole, or as its path if it would displace the next step', () => {
   const filesUrl = `https://git.example/team/raftcluster-operator/blob/${'0'.repeat(40)}/`;
-  const report = reportOn(three, majorityCrashed);
   const page = 'docs/runbooks/quorum-lost.md';
-  const withLink = (link: string) => ({ ...report, causes: [`No leader (${link}). Run \`kubectl get pvc -n db\`.`] });
+  const list = step({ kind: 'ListPvcs', namespace: 'db' }, { lead: 'Run' });
+  const withLink = (link: string) => withCauses(sentences(`No leader (${link}).`, list));
   const links = new Set<string | undefined>();
   // Each note leaves one row less.
   for (let notes: string[] = []; notes.length < 24; notes = [...notes, 'A note.']) {

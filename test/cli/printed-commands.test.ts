@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
 
 import { evictCommand, liftCommand } from '../../src/api/disruption-guard.ts';
+import { render } from '../../src/api/advice/message.ts';
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import { status } from '../../src/cli/commands/status.ts';
-import { clusterFlags, withClusterFlags, withoutRaftCluster } from '../../src/cli/io/printed-commands.ts';
+import { clusterFlags, withClusterFlags } from '../../src/cli/io/printed-commands.ts';
 import { run } from '../../src/cli/program.ts';
 import { operationOf } from '../../src/cli/report/operation.ts';
 import { createClock } from '../../src/ports/clock.ts';
@@ -99,17 +100,16 @@ test('a restart that the operator suggests names every StatefulSet, and requires
     ...vault({ kubernetesAuth: { role: 'operator', serviceAccountRef: { name: 'login' } } }),
     members: [{ statefulSet: 'a' }, { statefulSet: 'b' }],
   });
-  const message = 'Run `kubectl raft restart sts/b -n demo --outdated`.';
-  const conditions = [{ type: 'DisruptionGuarded', status: 'False', reason: 'Other', message }];
-  expect(operationOf('db', spec, { conditions } as never).disruptionGuard.problem).toBe(
+  const conditions = [{ type: 'DisruptionGuarded', status: 'False', reason: 'Other', message: '-' }];
+  const steps = [{ kind: 'RestartOutdated', risk: 'Changes', statefulSet: 'b', lead: 'Run' }];
+  const findings = [{ source: 'DisruptionGuard', cause: 'Other', state: [], steps }];
+  const { disruptionGuard } = operationOf({
+    namespace: 'demo',
+    name: 'db',
+    spec,
+    status: { conditions, findings } as never,
+  });
+  expect(render(disruptionGuard.problem ?? '')).toBe(
     'Run `kubectl raft restart sts/b sts/a --store=Vault --scheme=HTTPS --ca-secret=tls:ca.crt --token-secret=NAME -n demo --outdated`.',
   );
 });
-
-test('without a RaftCluster, the replacement of a member names the StatefulSets and their flags', () =>
-  expect(
-    withoutRaftCluster('Run `kubectl raft status etcd -n db --replace etcd-1`.', {
-      named: ['etcd'],
-      flags: { port: 2381 },
-    }),
-  ).toBe('Run `kubectl raft status sts/etcd --port=2381 -n db --replace etcd-1`.'));

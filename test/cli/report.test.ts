@@ -2,6 +2,8 @@ import { expect, test } from '@jest/globals';
 
 import { raftClusterSpec, raftClusterStatus } from '../../src/api/raftcluster.ts';
 import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
+import { dataOf } from '../../src/cli/report/data.ts';
+import type { ReportData } from '../../src/cli/report/data.ts';
 import { reportFromRaftCluster } from '../../src/cli/report/from-raft-cluster.ts';
 import { reportText } from '../../src/cli/report/text.ts';
 import { projectPod, projectSet } from '../../src/controller/cache/projections.ts';
@@ -64,6 +66,13 @@ function reportOf({ replicas = 3, pods = replicas, last, status, spec, places }:
     }),
   };
   return reportFromRaftCluster(cluster, snapshotOf('demo', [set], new Map(existing.map((pod) => [pod.name, pod]))));
+}
+
+/** As `-o json` prints it. */
+function jsonOf(situation: Situation): ReportData {
+  const { terminal, written } = screen();
+  terminal.printData(dataOf(reportOf(situation)), 'json');
+  return JSON.parse(written.out) as ReportData;
 }
 
 const down = (more: object = {}) => ({ last: { live: false, ...more } });
@@ -140,7 +149,7 @@ test('a pod that is not a member is named with its cause, once', () => {
       message: 'db-3: Its member was removed.',
     },
   ];
-  expect(reportOf({ replicas: 5, status: { absentees, conditions } }).notes).toEqual([
+  expect(jsonOf({ replicas: 5, status: { absentees, conditions } }).notes).toEqual([
     'db-3: Its member was removed.',
     'db-4: Vault is not initialized',
   ]);
@@ -203,7 +212,7 @@ test.each([
   ['Expired', 'findings', /^A certificate has expired\./, [`"db" of pod db-1 expired at ${time}`]],
 ])('a certificate that is %s gives the verdict %s', (state, verdict, summary, notes) => {
   const certificates = [{ role: 'Server', subject: 'db', pod: 'db-1', notAfter: time, state }];
-  expect(reportOf({ status: { certificates } })).toMatchObject({
+  expect(jsonOf({ status: { certificates } })).toMatchObject({
     verdict,
     summary: expect.stringMatching(summary),
     certificates,

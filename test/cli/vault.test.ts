@@ -65,7 +65,7 @@ test.each([
 test('Raft as ha_storage is unsupported by name', async () => {
   const { session, written } = await fakeCluster({ containers, pods: [node(200, { ...raft, storage_type: 'file' })] });
   expect(await scan(session, {})).toBe('unknown');
-  expect(written.out).toContain('demo/db: Raft as ha_storage is not supported.');
+  expect(written.out).toContain('demo/db: "Raft as ha_storage is not supported.');
 });
 
 test('a pod without Raft does not hide the others', async () => {

@@ -15,7 +15,26 @@ const memberCauses = [
 const guardCauses = ['ControllerAsleep'] as const;
 
 /** Causes that only the plugin can see. */
-const reportCauses = ['StatusOutdated'] as const;
+const reportCauses = [
+  'StatusOutdated',
+  'PvcDeleting',
+  'PodDown',
+  'PodUnread',
+  'MemberNotLive',
+  'MemberElsewhere',
+  'DataNotCompared',
+  'QuorumUncertain',
+  'VaultSealed',
+  'VaultUninitialized',
+  'StreamsUnhealthy',
+  'QueryFailed',
+  'CertificateDue',
+  'PodsOutdated',
+  'SharedFailureDomain',
+  'ToleranceReduced',
+  'DeletionGuardInactive',
+  'CauseUnknown',
+] as const;
 
 /** Why a finding exists: one of these, or else the reason of its condition, member or pod. */
 export type Cause = Reason | (typeof memberCauses | typeof guardCauses | typeof reportCauses)[number];

@@ -14,6 +14,7 @@ import { policyCommands } from './commands/policies.ts';
 import { repairCommands } from './commands/repairs.ts';
 import { reportCommands } from './commands/report.ts';
 import { specCommands } from './commands/spec.ts';
+import { vaultCommands } from './commands/vault.ts';
 
 /** Every command that the operator, the plugin or an admission policy suggests is made by one of these. */
 const builders = {
@@ -32,6 +33,7 @@ const builders = {
   ...storeClientCommands,
   ...policyCommands,
   ...reportCommands,
+  ...vaultCommands,
 } as const;
 
 type Builders = typeof builders;

@@ -3,12 +3,13 @@ import { restoreCommand } from './command.ts';
 import { render } from './message.ts';
 import type { Diagnosed, Message, MessagePart } from './message.ts';
 import type { Step } from './step.ts';
-import { fromParts, partsOf } from './text.ts';
+import { detail, evidence, fromParts, partsOf, sentences, text } from './text.ts';
 import type { Evidence } from './text.ts';
 import type { StoredFinding } from '../status-findings.ts';
 
 export type FindingSource =
   | 'Status'
+  | 'Volume'
   | 'Container'
   | 'QuorumLost'
   | 'StoreAlarm'
@@ -18,7 +19,9 @@ export type FindingSource =
   | 'Pod'
   | 'Member'
   | 'Access'
+  | 'Data'
   | 'DisruptionGuard'
+  | 'Suggestion'
   | 'Remark';
 
 /** Something that a user should know about a store, with what they can do. */
@@ -43,6 +46,7 @@ export function findingOf(about: Pick<Finding, 'source' | 'cause' | 'subjects'>,
   const steps: Step[] = [];
   for (const part of parts) {
     const last = steps.at(-1);
+    if (typeof part === 'object' && part.part === 'diagnosed') continue;
     if (typeof part === 'object' && part.part === 'step') {
       if (part.isWithoutPlugin !== true) steps.push(part);
     } else if (!last) state.push(part);
@@ -58,6 +62,11 @@ export function findingOf(about: Pick<Finding, 'source' | 'cause' | 'subjects'>,
     steps: steps.map((each) => ({ ...each, tail: each.tail?.trimEnd() })),
     noStep: steps.length === 0 ? diagnosis?.noStep : undefined,
   };
+}
+
+/** The finding as one message again. */
+export function wholeMessage({ state, steps }: Pick<Finding, 'state' | 'steps'>): Message {
+  return text`${state}${sentences(...steps)}`;
 }
 
 export function evidenceOf({ state }: Finding): readonly Evidence[] {
@@ -77,9 +86,9 @@ export function restoreFinding(
     if (!command) break;
     steps.push({ part: 'step', command, risk, condition, lead, tail, isSequel: isSequel || undefined });
   }
-  const state = stored.state.map(({ text, source, isDetail }): string | MessagePart => {
-    if (source !== undefined) return { part: 'evidence', source, text };
-    return isDetail === true ? { part: 'detail', text } : text;
+  const state = stored.state.map(({ text: words, source, isDetail }): string | MessagePart => {
+    if (source !== undefined) return evidence(source, words);
+    return isDetail === true ? detail(words) : words;
   });
   const { source, cause, subjects = [], noStep } = stored;
   return { source, cause, subjects, state: fromParts(state), steps, noStep };

@@ -3,7 +3,7 @@ import { commandLine } from './command.ts';
 import { plainShell } from './commands/builder.ts';
 import type { Shell } from './commands/builder.ts';
 import type { Step } from './step.ts';
-import { partsOf } from './text.ts';
+import { fromParts, partsOf } from './text.ts';
 import type { Detail, Evidence, Text } from './text.ts';
 
 /** What a user is told: a state, with its evidence and its steps. */
@@ -14,7 +14,7 @@ export type MessagePart = Step | Evidence | Detail | Diagnosed;
 /** Names the cause that the parts after it describe. It is not shown. */
 export interface Diagnosed {
   readonly part: 'diagnosed';
-  readonly cause: Cause;
+  readonly cause: Cause | (string & {});
   readonly subjects: readonly string[];
   /** Why no step can be given, although the cause needs a person. */
   readonly noStep?: string | undefined;
@@ -55,4 +55,16 @@ export function lineOf({ command, via }: Step, shell = plainShell): string | und
 /** The words before the command. */
 export function leadOf({ condition, lead }: Pick<Step, 'condition' | 'lead'>): string {
   return condition === undefined ? lead : `${condition}, ${lead}`;
+}
+
+/** Changes how the words of a message are spelled, and leaves its commands alone. */
+export function mapWords(message: Message, change: (words: string) => string): Message {
+  const changed = (part: string | MessagePart): string | MessagePart => {
+    if (typeof part === 'string') return change(part);
+    if (part.part === 'diagnosed') return part;
+    if (part.part !== 'step') return { ...part, text: change(part.text) };
+    const { condition, lead, tail } = part;
+    return { ...part, condition: condition && change(condition), lead: change(lead), tail: tail && change(tail) };
+  };
+  return fromParts(partsOf<MessagePart>(message).map(changed));
 }

@@ -1,12 +1,17 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import { wholeMessage } from '../../api/advice/finding.ts';
+import { text } from '../../api/advice/text.ts';
 import { describeReplicaProblems } from '../../api/replica-problems.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import { podName } from '../../membership/model/observation.ts';
 import type { Api } from '../kube/api.ts';
 import { listPods } from '../kube/snapshot.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
-import { grouped } from '../report/members.ts';
+import { found, merged, noteOf } from '../report/findings.ts';
 import { describePodFailure, podFailure } from '../report/pod-failure.ts';
 import { conditionOf } from '../report/report.ts';
+import { findAmong, memberFinding, quoted, storedFindings } from '../report/stored-findings.ts';
 import { unlessForbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 
@@ -14,8 +19,9 @@ import type { CheckResult } from './result.ts';
 export async function checkMembers(
   api: Api,
   namespace: string,
-  { generation, spec, status }: StoredCluster,
+  cluster: StoredCluster,
 ): Promise<readonly CheckResult[]> {
+  const { generation, spec, status } = cluster;
   // Otherwise the line of the RaftCluster itself reports the fault.
   if (spec.suspend || status.observedGeneration !== generation || conditionOf(status, 'Ready')?.status !== 'True')
     return [];
@@ -30,10 +36,21 @@ export async function checkMembers(
   if (rows.length === 0) return unhealthy;
   return unlessForbidden(check, async () => {
     const pods = await listPods(api, namespace);
-    const causes = rows.map(({ id, name = id, statefulSet = '', ordinal = -1, message }) => {
-      const failure = podFailure(pods.get(podName(statefulSet, ordinal)), settingsOf(namespace, spec));
-      return [name, `Not live. ${failure ? describePodFailure(failure, message) : message}`] as const;
+    const stored = storedFindings({ ...cluster, namespace });
+    const failures = rows.map(({ statefulSet = '', ordinal = -1 }) =>
+      podFailure(pods.get(podName(statefulSet, ordinal)), settingsOf(namespace, spec)),
+    );
+    const causes = rows.map((row, index) => {
+      const { id, name = id, reason, message } = row;
+      // Pods that fail alike share a line, with the command for the first.
+      const failure =
+        failures[index] && failures.find((each) => isDeepStrictEqual(each?.cause, failures[index]?.cause));
+      const cause = failure
+        ? describePodFailure(failure, memberFinding(stored, row, true))
+        : wholeMessage(findAmong(stored, 'Member', name) ?? quoted('Member', reason, message));
+      return [name, found('Member', 'MemberNotLive', text`Not live. ${cause}`)] as const;
     });
-    return [...grouped(causes).map((message) => ({ check, verdict: 'findings', message }) as const), ...unhealthy];
+    const failed = merged(causes).map((each) => ({ check, verdict: 'findings', message: noteOf(each) }) as const);
+    return [...failed, ...unhealthy];
   });
 }

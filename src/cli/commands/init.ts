@@ -16,6 +16,7 @@ import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { withEverySet } from '../report/access-advice.ts';
+import { notesOf } from '../report/data.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { automaticAdvice } from '../report/nats-setup.ts';
 import type { Report } from '../report/report.ts';
@@ -38,7 +39,7 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   const report = reportFromPods(inspection, retry);
   if (report.usesRaft === false) {
     const { advice = '' } = profiles[report.store].withoutRaft ?? {};
-    throw new CommandError(sentences(...report.notes, 'It has no voters to manage.', advice));
+    throw new CommandError(sentences(...notesOf(report), 'It has no voters to manage.', advice));
   }
   const note = (words: string) => terminal.note(`${namespace}/${report.name}: ${words}`);
   const existing = await findExisting(session, report, note);
@@ -59,7 +60,7 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   note(`${raft.views.length} of ${podCount(inspection)} pods responded with ${settings}. ${report.summary}`);
   const isComplete = isVerified && raft.views.length === podCount(inspection);
   const limits = report.unsupported === undefined ? [] : [report.unsupported];
-  terminal.note(...(isComplete ? limits : report.notes), ...problems, ...ownerWarnings(inspection));
+  terminal.note(...(isComplete ? limits : notesOf(report)), ...problems, ...ownerWarnings(inspection));
   if (flags.guards) terminal.note(...guardNotes(namespace, report.faultTolerance));
   if (existing)
     note(`RaftCluster ${metadata.name} exists. Its settings are kept, except those that you passed as flags.`);

@@ -13,6 +13,7 @@ import { table } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { notesOf } from '../report/data.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
 import { RestartLease } from '../restart/lease.ts';
@@ -84,9 +85,9 @@ async function planAndRun(
   };
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags });
-  const { usesRaft, notes } = reportFromPods(inspection);
-  if (usesRaft === false)
-    throw new Refusal(sentences(...notes, 'It has no quorum to protect. Restart it with kubectl.'));
+  const found = reportFromPods(inspection);
+  if (found.usesRaft === false)
+    throw new Refusal(sentences(...notesOf(found), 'It has no quorum to protect. Restart it with kubectl.'));
   const store = new Store(session, inspection, named, flags.dataDir);
   const first = await firstPoll(session, store, inspection.discovered.group[0].set.name);
   // In the same order for every user, so that one of two gets them all.

@@ -1,20 +1,24 @@
-import { sh } from '../../api/shell.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { hasCommand, nextStep } from '../../api/advice/ranking.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { raftClustersIfAny } from '../discover/raft-clusters.ts';
 import { groupsIn } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
-import { wordsOf, worstOf } from '../io/outcome.ts';
+import { messageOf, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
 import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import type { Line } from '../io/terminal.ts';
+import { dataOf } from '../report/data.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
-import { firstStepIn } from '../report/first-step.ts';
+import { found, isCause, noteOf, orNoStep } from '../report/findings.ts';
 import { reportFromPods } from '../report/from-pods.ts';
-import { overviewOf } from '../report/overview.ts';
+import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../report/report.ts';
+import { verdictOf } from '../report/verdict.ts';
 import type { Session } from '../kube/session.ts';
 
 export interface ScanFlags {
@@ -67,7 +71,7 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
   await Promise.all(Array.from({ length: concurrency }, work));
 
   terminal.progress('');
-  if (output) terminal.printData({ items: reports }, output);
+  if (output) terminal.printData({ items: reports.map(dataOf) }, output);
   else if (reports.length > 0) terminal.print(footerOf(reports));
   else terminal.note(`No supported stores found${namespace ? ` in namespace ${namespace}. Pass -A to scan all` : ''}.`);
   return worstOf(reports.map(({ verdict }) => verdict));
@@ -94,8 +98,9 @@ async function reportOn(
     return withDeletingPvcs(reportFromPods(inspection), deleting, pods);
   } catch (error) {
     const about = { namespace, name, store: type, statefulSets: group.map((each) => each.set.name) };
-    const causes = [wordsOf(error)];
-    return { ...about, verdict: 'unknown', summary: 'Cannot query the pods.', members: [], notes: causes, causes };
+    const finding = orNoStep(found('Access', 'QueryFailed', messageOf(error)), 'The plugin has not seen the store.');
+    const conclusion = verdictOf([{ verdict: 'unknown', text: 'Cannot query the pods.' }]);
+    return { ...about, ...conclusion, members: [], findings: [finding] };
   }
 }
 
@@ -103,21 +108,19 @@ async function reportOn(
 function footerOf(reports: readonly Report[]): readonly Line[] {
   const causes = reports
     .filter(({ verdict, unsupported }) => verdict === 'unknown' || unsupported !== undefined)
-    .map((report) => `${report.namespace}/${report.name}: ${report.unsupported ?? whyUnknown(report)}`);
+    .map((report) => text`${report.namespace}/${report.name}: ${report.unsupported ?? whyUnknown(report)}`);
   const finding = reports.find(({ verdict }) => verdict === 'findings');
-  const footer = [
-    ...causes,
-    ...(finding ? [`Details: ${sh`kubectl raft status sts/${finding.name} -n ${finding.namespace}`}`] : []),
-  ];
+  const details =
+    finding && detailsLine({ kind: 'QueryPods', namespace: finding.namespace, store: [`sts/${finding.name}`] });
+  const footer = details === undefined ? causes : [...causes, details];
   return footer.length > 0 ? ['', ...footer] : [];
 }
 
-function whyUnknown({ causes }: Report): string {
-  const parts = causes.map(firstStepIn);
-  const last = parts.findIndex(({ step }) => step !== undefined);
-  return parts
-    .slice(0, last === -1 ? undefined : last + 1)
-    .flatMap(({ state, step = '' }) => [state, step])
-    .filter(Boolean)
-    .join(' ');
+/** The causes up to the next step. */
+function whyUnknown({ findings }: Report): Message {
+  const causes = findings.filter(isCause);
+  const next = nextStep(causes);
+  if (next?.steps.some(hasCommand) !== true) return sentences(...causes.map(noteOf));
+  const earlier = causes.slice(0, causes.indexOf(next.finding));
+  return sentences(...[...earlier, { ...next.finding, steps: next.steps }].map(noteOf));
 }

@@ -1,4 +1,5 @@
-import { sh } from '../../api/shell.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
@@ -7,9 +8,10 @@ import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
+import { dataOf } from '../report/data.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
-import { overviewOf } from '../report/overview.ts';
+import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../report/report.ts';
 
 /** One row for each RaftCluster, as `kubectl get` without a name. Only the API server is queried. */
@@ -22,14 +24,17 @@ export async function statusOfAll(session: Session, allNamespaces: boolean): Pro
   for (const [name, inNamespace] of Map.groupBy(objects, ({ metadata }) => metadata.namespace ?? ''))
     reports.push(...(await reportsIn(session, name, inNamespace)));
 
-  if (output) terminal.printData({ items: reports }, output);
+  if (output) terminal.printData({ items: reports.map(dataOf) }, output);
   else if (objects.length === 0) {
-    const [where, scope] = allNamespaces ? ['', ['-A']] : [` in namespace ${namespace}`, ['-n', namespace]];
-    terminal.note(`No RaftClusters found${where}. To find stores, run \`${sh`kubectl raft scan ${scope}`}\`.`);
+    const scan = step(
+      { kind: 'FindStores', namespace: allNamespaces ? undefined : namespace },
+      { lead: 'To find stores, run' },
+    );
+    terminal.note(text`No RaftClusters found${allNamespaces ? '' : ` in namespace ${namespace}`}. ${scan}`);
   } else {
     const { header, row } = overviewOf(reports, allNamespaces);
     const first = reports.find(({ verdict }) => verdict !== 'healthy');
-    const details = first && sh`Details: kubectl raft status ${first.name} -n ${first.namespace}`;
+    const details = first && detailsLine({ kind: 'ShowStatus', namespace: first.namespace, raftCluster: first.name });
     terminal.print([...header, ...reports.flatMap(row), ...(details === undefined ? [] : ['', details])]);
   }
   return worstOf([...reports.map(({ verdict }) => verdict), reports.length < objects.length ? 'unknown' : 'healthy']);

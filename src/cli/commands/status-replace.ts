@@ -12,6 +12,7 @@ import type { Session } from '../kube/session.ts';
 import { replacementOf } from '../replace/replacement.ts';
 import type { Replacement } from '../replace/replacement.ts';
 import { readSubject } from '../replace/subject.ts';
+import { dataOf } from '../report/data.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { readRaftCluster } from '../report/from-raft-cluster.ts';
@@ -43,7 +44,7 @@ export async function statusReplace(
   const rest = [...others, ...storeWords({ named: [], flags }), ...(acceptsLosses ? ['--accept-data-loss'] : [])];
   const preview = { target, flags: rest };
   const replacement = replacementOf(await readSubject(session, inspection, pod), acceptsLosses, preview);
-  if (output) terminal.printData({ ...report, replacement }, output);
+  if (output) terminal.printData({ ...dataOf(report), replacement }, output);
   else
     terminal.print([
       [`${namespace}/${names[0]}: `, { text: report.summary, tone: report.verdict }],

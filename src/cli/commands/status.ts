@@ -1,5 +1,6 @@
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
@@ -11,6 +12,7 @@ import type { Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
+import { dataOf } from '../report/data.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
@@ -77,7 +79,7 @@ async function managedBy(
     const object = (await raftClustersNear(api, namespace, sets)).find((each) => managesAny(each, sets));
     const cluster = object && readRaftCluster(object);
     if (!cluster) return {};
-    const operation = operationOf(cluster.name, cluster.spec, cluster.status);
+    const operation = operationOf({ ...cluster, namespace });
     return {
       operation,
       members: cluster.status.members ?? [],
@@ -92,8 +94,11 @@ async function managedBy(
 async function fromRaftCluster({ api, namespace }: Session, name: string): Promise<Report> {
   const object = await api.find(raftClusters, { namespace, name });
   if (!object) {
-    const action = `To query a StatefulSet directly, run \`${sh`kubectl raft status sts/${name} -n ${namespace}`}\`.`;
-    throw new CommandError(`RaftCluster ${name} does not exist in namespace ${namespace}. ${action}`);
+    const query = step(
+      { kind: 'QueryPods', namespace, store: [`sts/${name}`] },
+      { lead: 'To query a StatefulSet directly, run' },
+    );
+    throw new CommandError(text`RaftCluster ${name} does not exist in namespace ${namespace}. ${query}`);
   }
   const cluster = readRaftCluster(object);
   const found = await Promise.all(
@@ -126,6 +131,6 @@ async function watchRaftCluster(session: Session, name: string): Promise<never> 
 
 function print({ terminal, clock, output, isWide }: Session, report: Report): void {
   const now = clock.now().wall;
-  if (output) terminal.printData(report, output);
+  if (output) terminal.printData(dataOf(report), output);
   else terminal.print(isWide ? reportText(report, now) : screenText(report, now, (lines) => terminal.fits(lines)));
 }

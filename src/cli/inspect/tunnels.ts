@@ -81,7 +81,13 @@ const connectTimeout = 10_000;
 /** The operator's HTTP client over port forwarding. Its `sendNow`, which carries every change to a store, sends nothing. */
 export function createTunnelClient(tunnels: Tunnels, tls: TlsOptions | undefined): HttpClient {
   const options = { ...(tls && { tls }), connections: 1, connectTimeout, forPolls: true };
-  return createHttpClient(options, new TunnelPool(tunnels));
+  const client = createHttpClient(options, new TunnelPool(tunnels));
+  return {
+    send: async (request) => client.send({ ...request, isTunnelled: true }),
+    sendNow: async (request, mayStillSend) => client.sendNow(request, mayStillSend),
+    stream: async (request) => client.stream({ ...request, isTunnelled: true }),
+    close: async () => client.close(),
+  };
 }
 
 /** Shared, because `scan` queries several stores at once. */

@@ -1,5 +1,5 @@
-import type { Message, MessagePart } from '../../api/advice/message.ts';
-import { fromParts, partsOf } from '../../api/advice/text.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { mapWords } from '../../api/advice/message.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { CommandError } from './outcome.ts';
 
@@ -141,14 +141,8 @@ const flagsByField: Readonly<Record<string, string>> = {
 export function inTermsOfFlags(message: string): string;
 export function inTermsOfFlags(message: Message): Message;
 export function inTermsOfFlags(message: Message): Message {
-  return fromParts(
-    partsOf<MessagePart>(message).map((part) => {
-      if (typeof part === 'string') return withFlags(part);
-      if (part.part === 'step') return { ...part, lead: withFlags(part.lead), tail: part.tail && withFlags(part.tail) };
-      // A driver's error has our remedy after the store's words.
-      return part.part === 'diagnosed' ? part : { ...part, text: withFlags(part.text) };
-    }),
-  );
+  // A driver's error has our remedy after the store's words, so quotations change too.
+  return mapWords(message, withFlags);
 }
 
 function withFlags(words: string): string {

@@ -2,7 +2,7 @@
 import type { Shell } from '../../api/advice/commands/builder.ts';
 import { leadOf, lineOf, render } from '../../api/advice/message.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
-import { partsOf } from '../../api/advice/text.ts';
+import { fromParts, partsOf } from '../../api/advice/text.ts';
 import type { Verdict } from './outcome.ts';
 import { splitAtCommands } from './printed-commands.ts';
 
@@ -149,6 +149,20 @@ function slice(spans: readonly Run[], start: number, end: number): readonly Run[
     offset += textOf(span).length;
     return text === '' ? [] : [withText(span, text)];
   });
+}
+
+/** The message, and then the message with ever fewer sentences. A step or a quotation stays whole, with its warnings. */
+export function beginningsOf(message: Message): readonly Message[] {
+  const parts = partsOf<MessagePart>(message);
+  const shorter = parts.flatMap((part, index) => {
+    if (typeof part !== 'string') return [];
+    // The space after a step ends a sentence too.
+    const ends = [...part.matchAll(/(?<=[.?]) /g)].map((space) => space.index);
+    const before = parts[index - 1];
+    if (typeof before === 'object' && before.part === 'step' && part.startsWith(' ')) ends.unshift(0);
+    return ends.map((end) => fromParts([...parts.slice(0, index), part.slice(0, end)]));
+  });
+  return [message, ...shorter.toReversed()];
 }
 
 export function textOf(span: Span): string {

@@ -62,11 +62,6 @@ export function splitAtCommands(message: string): readonly { readonly text: stri
   return [...parts, { text: message.slice(start), isCommand: false }].filter(({ text }) => text !== '');
 }
 
-/** Where the commands of a message are, with the punctuation around them. */
-export function commandsIn(message: string): readonly { readonly start: number; readonly end: number }[] {
-  return [...message.matchAll(delimited)].map(({ 0: whole, index }) => ({ start: index, end: index + whole.length }));
-}
-
 /** Adds `flags` to every kubectl command in `text`. `kubectl config` takes only the kubeconfig. */
 export function withClusterFlags(text: string, flags: readonly string[]): string {
   if (flags.length === 0) return text;
@@ -115,32 +110,6 @@ const storeFlagNames = [
 export function withoutLogin({ named, flags }: StoreArguments): StoreArguments {
   const { tokenSecret: _token, tokenFile: _file, passwordSecret: _password, ...rest } = flags;
   return { named, flags: rest };
-}
-
-/**
- * Completes every `kubectl raft restart` in `text`. A credential goes only to the StatefulSets on its command line, so all
- * of them are named.
- */
-export function withStoreArguments(text: string, { named, flags }: StoreArguments): string {
-  return text.replaceAll(
-    /\bkubectl raft restart sts\/([-a-z0-9.]*[a-z0-9])/g,
-    (_, set: string) => sh`kubectl raft restart ${storeWords({ named: [...new Set([set, ...named])], flags })}`,
-  );
-}
-
-/** Points the commands in a message of `decide` at the StatefulSets. It names a RaftCluster, which a direct query makes up. */
-export function withoutRaftCluster(message: string, store: StoreArguments): string {
-  return withStoreArguments(message, store).replaceAll(
-    /\bkubectl raft status [-a-z0-9.]+(?= -n \S+ --replace )/g,
-    () => sh`kubectl raft status ${storeWords(store)}`,
-  );
-}
-
-/** An operator's message without its alternatives for users who lack the plugin, and with the store's flags. */
-export function forPluginUsers(message: string, spec: RaftClusterSpec): string {
-  const lift = / Without the plugin: kubectl .*? --ignore-not-found/;
-  const eviction = / To update the next pod without the plugin, evict it \(.*? -f -\)\./;
-  return withStoreArguments(message.replace(lift, '').replace(eviction, ''), storeArgumentsOf(spec));
 }
 
 /** The arguments that reach a store as its RaftCluster does. A Kubernetes login has no flag, so it becomes a placeholder. */

@@ -1,5 +1,8 @@
 /** What to do when the pods refuse the plugin's credentials, or it has none. */
-import { sh } from '../../api/shell.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { someOf } from '../../api/text.ts';
@@ -10,44 +13,59 @@ import { describeSource } from '../discover/values.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { storeWords, withoutLogin } from '../io/printed-commands.ts';
 import type { StoreArguments } from '../io/printed-commands.ts';
+import { found, orNoStep } from './findings.ts';
 
 /** `retry` is the subcommand that the user runs next, with its own flags. */
-export function accessAdvice(inspection: Inspection, retry: readonly string[]): readonly string[] {
-  const { context, readErrors, discovered } = inspection;
+export function accessFindings(inspection: Inspection, retry: readonly string[]): readonly Finding[] {
+  const { context, readErrors } = inspection;
   const results = [...context.raft.newest.values()].map(({ result }) => result);
   const isRefused = results.some(isRefusal);
   const failsTls = results.some((result) => result.kind === 'failed' && result.failure === 'tls');
-  if (readErrors.length > 0) return isRefused || failsTls ? readErrors : [];
+  if (readErrors.length > 0) return isRefused || failsTls ? readErrorFindings(inspection, 'Access') : [];
   if (!isRefused) return [];
   const outside = outsiderNote(inspection);
-  if (outside !== undefined) return [outside];
-  const [{ set, type }] = discovered.group;
-  const { certificate, token, password } = discovered.credentials;
+  return [found('Access', 'AdminUnauthorized', outside ?? credentialAdvice(inspection, results, retry))];
+}
+
+/** Why credentials or certificates of the pod template were not used. Each message says what is missing. */
+export function readErrorFindings({ readErrors }: Inspection, source: 'Access' | 'Data'): readonly Finding[] {
+  return readErrors.map((message) =>
+    orNoStep(found(source, 'QueryFailed', message), 'The plugin can advise more once it may read these credentials.'),
+  );
+}
+
+function credentialAdvice(inspection: Inspection, results: readonly ReadResult[], verb: readonly string[]): Message {
+  const { group, credentials } = inspection.discovered;
+  const [{ set, type }] = group;
+  const { namespace } = set;
+  const { certificate, token, password } = credentials;
   const given = withEverySet(inspection);
-  const command = (verb: readonly string[], store: StoreArguments) =>
-    sh`kubectl raft ${verb} ${storeWords(store)} -n ${set.namespace}`;
-  const withoutCertificate = { ...given, flags: { ...given.flags, clientCertSecret: undefined } };
+  // etcd has no error code for this.
   const hasCommonName = results.some(
     (result) => result.kind === 'failed' && result.message.includes('CommonName of client'),
   );
-  if (certificate && hasCommonName)
-    return [
-      `The client certificate in ${describeSource(certificate.source)} has a common name, which etcd rejects whatever the ` +
-        `password. Issue one without a common name from the same CA, and name it: ${command(retry, withoutCertificate)} --client-cert-secret=NAME` +
-        (password ? '' : ' --password-secret=NAME'),
-    ];
-  const again = command(retry, withoutLogin(given));
+  if (certificate && hasCommonName) {
+    const store = storeWords({ ...given, flags: { ...given.flags, clientCertSecret: undefined } });
+    return sentences(
+      `The client certificate in ${describeSource(certificate.source)} has a common name, which etcd rejects whatever the password.`,
+      step(
+        { kind: 'NameClientCertificate', namespace, verb, store, needsPassword: !password },
+        { lead: 'Issue one without a common name from the same CA, and name it:', form: 'bare', tail: '' },
+      ),
+    );
+  }
+  const again = { namespace, verb, store: storeWords(withoutLogin(given)) };
   const logged = token ? undefined : loggedTokenAdvice(inspection, again);
-  if (logged !== undefined) return [logged];
+  if (logged !== undefined) return logged;
   const { auth }: Store = stores[type];
-  const flag = auth.password ? '--password-secret' : '--token-secret';
-  const named = `${again} ${flag}=NAME[:KEY]`;
+  const named = { kind: 'NameLogin', ...again, login: auth.password ? 'password' : 'token' } as const;
   // No chart of these stores provides a token, and `init` prints the commands that create one.
-  if (auth.kubernetes === true && !token && !password && retry[0] !== 'init')
-    return [
-      `To see how to create a token, run \`${command(['init'], withoutLogin(given))}\`. If you have one, name it: \`${named}\`.`,
-    ];
-  return [`Name valid credentials: \`${named}\`.`];
+  if (auth.kubernetes === true && !token && !password && verb[0] !== 'init')
+    return sentences(
+      step({ kind: 'PrintManifest', namespace, store: again.store }, { lead: 'To see how to create a token, run' }),
+      step(named, { condition: 'If you have one', lead: 'name it:' }),
+    );
+  return text`${step(named, { lead: 'Name valid credentials:' })}`;
 }
 
 /** A credential that a flag names goes only to the StatefulSets on the same command line, so all of them are named. */
@@ -71,19 +89,27 @@ function isRefusal(result: ReadResult): boolean {
   return result.kind === 'failed' && ['unauthorized', 'forbidden'].includes(result.failure);
 }
 
-/** The token passes only through pipes, so it reaches no process list and no shell history. */
-function loggedTokenAdvice({ discovered }: Inspection, again: string): string | undefined {
+function loggedTokenAdvice(
+  { discovered }: Inspection,
+  again: { readonly namespace: string; readonly verb: readonly string[]; readonly store: readonly string[] },
+): Message | undefined {
   const [{ set, type, container }] = discovered.group;
   const { loggedToken } = profiles[type];
   if (loggedToken === undefined) return undefined;
   const [pod, secret] = [podName(set.name, set.start), `${set.name}-token`];
-  const store = [
-    sh`kubectl logs -n ${set.namespace} ${pod} -c ${container.name}`,
-    sh`sed -n ${String.raw`s/.*${loggedToken.label}\([-_=A-Za-z0-9]*\).*/\1/p`}`,
-    sh`kubectl create secret generic ${secret} -n ${set.namespace} --from-file=token=/dev/stdin`,
-  ].join(' | ');
-  return (
-    `The pod template has no token, so ${stores[type].name} generated one and logged it at the first start of ${pod} ` +
-    `(${loggedToken.page}). To copy it into a Secret, run \`${store}\`. Then run \`${again} --token-secret=${secret}\`.`
+  return sentences(
+    `The pod template has no token, so ${stores[type].name} generated one and logged it at the first start of ${pod} (${loggedToken.page}).`,
+    step(
+      {
+        kind: 'CopyLoggedToken',
+        namespace: set.namespace,
+        pod,
+        container: container.name,
+        label: loggedToken.label,
+        secret,
+      },
+      { lead: 'To copy it into a Secret, run' },
+    ),
+    step({ kind: 'UseTokenSecret', ...again, secret }, { lead: 'Then run', isSequel: true }),
   );
 }

@@ -1,84 +1,110 @@
-/** Chooses the one next step among the commands in a report's messages. */
-import { render } from '../../api/advice/message.ts';
-import { sh } from '../../api/shell.ts';
-import { spreadingAdvice } from './failure-domains.ts';
-import { firstStepIn } from './first-step.ts';
-import { responds } from './members.ts';
-import { guardMessage } from './operation.ts';
+/** Gathers every finding of a report, and divides them into what one screen has to show and what it may leave out. */
+import type { Finding } from '../../api/advice/finding.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { hasCommand, nextStep, ranked } from '../../api/advice/ranking.ts';
+import type { Step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
+import { spreadingFindings } from './failure-domains.ts';
+import { found, isCause, labelled, trimmed, withoutDetails } from './findings.ts';
+import type { ReportFinding } from './findings.ts';
+import { lookAtMember } from './look.ts';
+import { guardFinding } from './operation.ts';
 import type { Report } from './report.ts';
 
 /** Only `step` has a command. */
 interface Advice {
-  readonly summary: string;
   /** What has to be read before `step`, or without one the first cause. */
-  readonly causes: readonly string[];
-  readonly otherCauses: readonly string[];
-  readonly remarks: readonly string[];
-  readonly step: string | undefined;
-  /** The message of `step` has further commands. */
+  readonly causes: readonly Message[];
+  readonly otherCauses: readonly Message[];
+  readonly remarks: readonly Message[];
+  readonly step: Message | undefined;
+  /** Why a more important finding than that of `step` has none. */
+  readonly noStep: string | undefined;
+  /** The finding of `step` has further commands. */
   readonly hasLaterSteps: boolean;
   /** Nothing but the members is missing. */
   readonly isComplete: boolean;
 }
 
-/** The first causes and the table name these pods already. */
-const notRunning = / Not running: \S+ \(\w+\)(, \S+ \(\w+\))*( and \d+ more)?\./;
+/** Those of the report itself, of its guards and of its nodes, and a look at a pod if none has a command. Ranked. */
+export function allFindings(report: Report): readonly ReportFinding[] {
+  const { findings, staleness, deletionGuard, verdict } = report;
+  const inactive = deletionGuard?.state === 'inactive' && text`Deletion guard inactive: ${deletionGuard.message ?? ''}`;
+  const all = [
+    ...(staleness ? [staleness] : []),
+    ...guardFindings(report),
+    ...(inactive ? [found('Remark', 'DeletionGuardInactive', inactive)] : []),
+    ...findings,
+    ...(findings.some(isCause) ? [] : spreadingFindings(report)),
+  ];
+  const next = nextStep(all.filter(({ source }) => source !== 'Suggestion'));
+  const look = verdict === 'healthy' || next?.steps.some(hasCommand) === true ? undefined : lookAtMember(report);
+  return ranked(look ? [look, ...all] : all);
+}
 
-/** The end of the message on a waiting rollout, which repeats the state of the members. */
-const budget = /(?<=\.) PodDisruptionBudget \S+ (refuses|selects|allows) .*/;
-
-/** The step is the first command of the most important message that has one. Each message starts with its safest. */
-export function adviceOf(report: Report): Advice {
-  const { causes: ofStore, notes, operation, deletionGuard } = report;
+/** A guard that refuses evictions beside a broken store only repeats that. */
+function guardFindings({ operation, findings }: Report): readonly ReportFinding[] {
   const guard = operation?.disruptionGuard;
-  // A guard that refuses evictions beside a broken store only repeats that.
-  const isImplied = guard?.state === 'EvictionsBlocked' && ofStore.length > 0 && guard.waiting === undefined;
-  const ofGuard = guard && !isImplied ? guardMessage(guard) : undefined;
-  const summary = firstStepIn(report.summary);
-  const causes = [...ofStore.map((cause) => cause.replace(notRunning, '')), ofGuard ?? []].flat().map(firstStepIn);
-  const remarks = [
-    ...(deletionGuard?.state === 'inactive' ? [`Deletion guard inactive: ${render(deletionGuard.message ?? '')}`] : []),
-    ...notes.filter((note) => !ofStore.includes(note)),
-    ...(ofStore.length === 0 ? spreadingAdvice(report) : []),
-  ].map(firstStepIn);
+  const isImplied = guard?.state === 'EvictionsBlocked' && guard.waiting === undefined && findings.some(isCause);
+  const finding = guard && !isImplied ? guardFinding(guard) : undefined;
+  return finding ? [finding] : [];
+}
 
-  const source = causes.findIndex(({ step }) => step !== undefined);
-  // No log has more to say about an expired certificate.
-  const look =
-    report.certificates?.some(({ state }) => state === 'Expired') === true ? undefined : lookAtMember(report);
-  const step = summary.step ?? causes[source]?.step ?? look;
-  const required = summary.step === undefined ? Math.max(source, 0) + 1 : 0;
-  const statesOf = (some: typeof causes) => some.map(({ state }) => state).filter((state) => state !== '');
+/** A cause for which no remedy is known gets the step that shows more about its pod. */
+export function withLook(finding: Finding, report: Report): Finding {
+  if (!isCause(finding) || finding.steps.length > 0 || finding.noStep !== undefined) return finding;
+  const look = lookAtMember(report, finding.subjects) ?? lookAtMember(report);
+  return { ...finding, steps: look?.steps ?? [] };
+}
+
+export function adviceOf(report: Report): Advice {
+  const findings = allFindings(report);
+  const next = nextStep(findings);
+  const causes = findings.filter((finding) => isCause(finding) || finding.source === 'DisruptionGuard');
+  const remarks = findings.filter(({ source }) => source === 'Remark');
+  const steps = next ? next.steps.slice(leadingCount(next.steps)) : [];
+  const source = next && steps.length > 0 ? next.finding : undefined;
+  const required = source?.source === 'Status' ? 0 : Math.max(source ? causes.indexOf(source) : 0, 0) + 1;
+  const hasOtherCommands = (finding: Finding) =>
+    finding.steps.some((each) => hasCommand(each) && !steps.includes(each));
+  const statesOf = (some: readonly ReportFinding[], isRequired: boolean) =>
+    some.flatMap((finding) => {
+      const state = preambleOf(finding, isRequired);
+      return state === '' ? [] : [labelled(finding, state)];
+    });
+  const action = sentences(...steps);
+  const before = source ? findings.slice(0, findings.indexOf(source)) : findings;
   return {
-    summary: summary.state,
-    causes: statesOf(causes.slice(0, required)),
-    otherCauses: statesOf(causes.slice(required)).map((state) => state.replace(budget, '')),
-    remarks: statesOf(remarks),
-    step,
-    hasLaterSteps: summary.step === undefined && causes[source]?.hasMore === true,
+    causes: statesOf(causes.slice(0, required), true),
+    otherCauses: statesOf(causes.slice(required), false),
+    remarks: statesOf(remarks, false),
+    step: source && (preambleOf(source, true) === '' ? labelled(source, action) : action),
+    noStep: before.find((finding) => finding.source !== 'Remark' && finding.noStep !== undefined)?.noStep,
+    hasLaterSteps: source !== undefined && hasOtherCommands(source),
     isComplete:
       // The settings of a RaftCluster are always left out.
-      operation === undefined &&
-      (ofStore.length === 0 || report.criticalDomain === undefined) &&
-      [...causes, ...remarks].every((each) => !each.hasMore && (each.step === undefined || each.step === step)),
+      report.operation === undefined &&
+      (!report.findings.some(isCause) || report.criticalDomain === undefined) &&
+      ![...causes, ...remarks].some(hasOtherCommands),
   };
 }
 
-/** A step that is safe in any state: to look at a pod that does not run, or else at one whose member does not work. */
-export function lookAtMember({ members, otherPods = [], namespace }: Report): string | undefined {
-  const podsOf = (some: Report['members']) =>
-    some.flatMap(({ pod, podStatus }) => (pod === undefined ? [] : { name: pod, podStatus }));
-  const candidates = [
-    ...podsOf(members.filter((member) => member.replicaProblem !== undefined || !responds(member))),
-    ...otherPods,
-    ...podsOf(members.filter(({ state }) => state === 'responding')),
-  ].filter(({ podStatus }) => podStatus !== 'scaled away');
-  const pod = candidates.find(({ podStatus }) => podStatus !== 'Running') ?? candidates[0];
-  if (!pod) return undefined;
-  const { name, podStatus } = pod;
-  const logs = sh`kubectl logs -n ${namespace} ${name}`;
-  if (podStatus === 'Running') return `To see what ${name} reports, run \`${logs} --tail=50\`.`;
-  if (podStatus === 'CrashLoopBackOff') return `To see why ${name} fails, run \`${logs} --previous\`.`;
-  const object = podStatus === 'missing' ? ['statefulset', name.replace(/-\d+$/, '')] : ['pod', name];
-  return `To see why ${name} does not run, run \`${sh`kubectl describe ${object} -n ${namespace}`}\`.`;
+/**
+ * What a finding says before its first command. Details repeat the table. A member's were trimmed for its pod already, and
+ * those of the guard explain its step.
+ */
+function preambleOf({ source, state, steps }: Finding, isRequired: boolean): Message {
+  const keepsDetails = source === 'Member' || (source === 'DisruptionGuard' && isRequired);
+  const described = sentences(...steps.slice(0, leadingCount(steps)));
+  return trimmed(text`${keepsDetails ? state : withoutDetails(state)}${described}`);
+}
+
+/** How many steps are only described, and come before the first with a command or the step that it completes. */
+function leadingCount(steps: readonly Step[]): number {
+  const first = steps.findIndex(hasCommand);
+  if (first === -1) return steps.length;
+  return Math.max(
+    steps.findLastIndex(({ isSequel }, index) => index <= first && isSequel !== true),
+    0,
+  );
 }

@@ -1,5 +1,8 @@
+import { evidenceOf } from '../../api/advice/finding.ts';
+import type { Finding } from '../../api/advice/finding.ts';
 import { describeCertificate, dueCertificates } from '../../api/certificates.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { found } from './findings.ts';
 
 export function hasExpiredCertificate({ certificates = [] }: RaftClusterStatus): boolean {
   return certificates.some(({ state }) => state === 'Expired');
@@ -11,9 +14,13 @@ export function expiryWarning({ certificates = [] }: RaftClusterStatus): readonl
   return first === undefined ? [] : [`A certificate expires on ${first.slice(0, 10)}.`];
 }
 
-/** The expired and expiring certificates that no cause names already. */
-export function certificateNotes({ certificates }: RaftClusterStatus, causes: readonly string[]): readonly string[] {
+/** The expired and expiring certificates, except those whose expiry a pod's error has given already. */
+export function certificateFindings(
+  { certificates }: RaftClusterStatus,
+  causes: readonly Finding[],
+): readonly Finding[] {
+  const errors = causes.flatMap(evidenceOf);
   return dueCertificates(certificates)
-    .filter(({ notAfter }) => !causes.some((cause) => cause.includes(`expired at ${notAfter}`)))
-    .map(describeCertificate);
+    .filter(({ notAfter, state }) => state !== 'Expired' || !errors.some(({ text }) => text.includes(notAfter)))
+    .map((certificate) => found('Remark', 'CertificateDue', describeCertificate(certificate)));
 }

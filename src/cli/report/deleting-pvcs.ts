@@ -1,11 +1,15 @@
 /** A PVC that is being deleted shows nowhere in the store, and loses its data at the pod's next restart. */
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import { deletingPvcsWarning } from '../../membership/views/volumes.ts';
 import { Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { found } from './findings.ts';
 import type { Report } from './report.ts';
+import { verdictOf } from './verdict.ts';
 
 /** By name. Empty without the permission to list PVCs, which is optional. */
 export async function listDeletingPvcs(api: Api, namespace: string): Promise<ReadonlySet<string>> {
@@ -28,19 +32,15 @@ export function pvcsInUse(
   return [...deleting.intersection(new Set(used))];
 }
 
-/** Makes such PVCs a finding. The operator's messages may have the warning already. */
+/** Makes such PVCs a finding. */
 export function withDeletingPvcs(report: Report, deleting: ReadonlySet<string>, pods: Snapshot['pods']): Report {
   const names = report.usesRaft === false ? [] : pvcsInUse(deleting, report.statefulSets, pods);
   if (names.length === 0) return report;
-  const warning = deletingPvcsWarning(names);
-  const hasWarning = (text: string | undefined) => text?.includes(warning) === true;
-  const isShown = [...report.notes, report.operation?.disruptionGuard.problem].some(hasWarning);
+  const backUp = step({ kind: 'BackUpDeletingPvcs', pvcs: names }, { lead: deletingPvcsWarning(names), tail: '' });
+  const headline = { verdict: 'findings', text: `${counted(names.length, 'PVC')} being deleted.` } as const;
   return {
     ...report,
-    verdict: 'findings',
-    summary: `${counted(names.length, 'PVC')} being deleted. ${report.summary.replace(/^Healthy\. ?/, '')}`.trimEnd(),
-    notes: isShown ? report.notes : [warning, ...report.notes],
-    // It comes before any advice to restart a pod.
-    causes: [warning, ...report.causes.filter((cause) => cause !== warning)],
+    ...verdictOf([headline, ...report.headlines]),
+    findings: [found('Volume', 'PvcDeleting', text`${backUp}`, ...names), ...report.findings],
   };
 }

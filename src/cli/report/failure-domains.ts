@@ -1,8 +1,12 @@
 /** What a report says about nodes and zones. It uses the current pods, because an older operator leaves stale fields. */
+import type { Finding } from '../../api/advice/finding.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { criticalDomain, domainTolerances } from '../../api/failure-domains.ts';
 import type { DomainTolerances, FailureDomain } from '../../api/failure-domains.ts';
 import { someOf } from '../../api/text.ts';
 import { quorumOf } from '../../membership/views/quorum.ts';
+import { found } from './findings.ts';
 import type { MemberReport } from './members.ts';
 
 /** Like `faultTolerance`, these count unknown members as not live. */
@@ -23,11 +27,13 @@ export function lossOf({ kind, name }: FailureDomain, isExact: boolean): string 
   return `${kind} ${name} ${isExact ? 'breaks' : 'may break'} quorum.`;
 }
 
-export function spreadingAdvice({ criticalDomain: domain }: DomainReport): readonly string[] {
+export function spreadingFindings({ criticalDomain: domain }: DomainReport): readonly Finding[] {
   if (!domain) return [];
   const remedy = domain.kind === 'node' ? 'Require one pod per node' : 'Spread the pods over three zones';
-  return [
-    `${someOf(domain.voters)} share ${domain.kind} ${domain.name}.`,
-    `${remedy} in the chart (docs/runbooks/shared-node.md).`,
-  ];
+  const spread = step(
+    { kind: 'SpreadPods', pods: domain.voters },
+    { lead: `${remedy} in the chart (docs/runbooks/shared-node.md)` },
+  );
+  const message = text`${someOf(domain.voters)} share ${domain.kind} ${domain.name}. ${spread}`;
+  return [found('Remark', 'SharedFailureDomain', message, ...domain.voters)];
 }

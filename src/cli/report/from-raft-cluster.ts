@@ -1,24 +1,33 @@
-import { isGuardLifted, requestCommand } from '../../api/annotations.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import { isKnownSource, ranked } from '../../api/advice/ranking.ts';
+import { step } from '../../api/advice/step.ts';
+import type { Step } from '../../api/advice/step.ts';
+import { sentences, text } from '../../api/advice/text.ts';
+import { isGuardLifted } from '../../api/annotations.ts';
 import { decodeRaftCluster } from '../../api/decode.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
-import { describeReplicaProblems } from '../../api/replica-problems.ts';
-import { sh } from '../../api/shell.ts';
 import type { SelfReport } from '../../api/status-members.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { podName } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { CommandError } from '../io/outcome.ts';
-import { storeArgumentsOf, storeWords, withStoreArguments } from '../io/printed-commands.ts';
+import { storeArgumentsOf, storeWords } from '../io/printed-commands.ts';
+import { viaRaftCluster } from '../io/steps.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { certificateNotes, hasExpiredCertificate } from './certificates.ts';
-import { byName, distinct, grouped, memberReport, outdatedNotes, responds, withoutResponders } from './members.ts';
+import { certificateFindings, hasExpiredCertificate } from './certificates.ts';
+import { found, inNameOrder, isEmpty, merged, withoutNeedlessLabel, withVia } from './findings.ts';
+import type { ReportFinding } from './findings.ts';
+import { byName, memberReport, outdatedFindings, responds, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
 import { operationOf } from './operation.ts';
-import { failureNotes, podFailures, withoutImplied } from './pod-failure.ts';
+import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
-import { conclude, conditionOf, faultsIn, toleranceGainNotes } from './report.ts';
+import { streamFindings } from './replicas.ts';
+import { conditionOf } from './report.ts';
 import type { Report } from './report.ts';
+import { findAmong, memberFinding, quoted, storedFindings } from './stored-findings.ts';
+import { conclude, faultsIn, toleranceGain, verdictOf } from './verdict.ts';
 
 export interface StoredCluster {
   readonly name: string;
@@ -43,76 +52,112 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
       ...(row.reason !== 'InRange' && { reason: row.reason }),
     }))
     .toSorted(byName);
-  const health = conditionOf(status, 'QuorumHealthy');
-  const operation = operationOf(name, spec, status);
+  const { namespace } = snapshot;
+  const operation = operationOf({ ...cluster, namespace });
   const { state: guardState, problem } = operation.disruptionGuard;
   const conclusion = conclude(status, members, snapshot, {
     sealedPods,
     downPods: [...down.keys()],
     guard: problem && guardState,
   });
-  const isBehind = members.some((member) => !responds(member) && rows.some((row) => row.id === member.id && row.live));
-  const faults = [...faultsIn(status), ...(health?.status === 'Unknown' ? [health] : [])].map(({ message }) => message);
-  const store = storeArgumentsOf(spec);
-  const request = requestCommand(cluster, snapshot.namespace);
-  const query = sh`kubectl raft status ${storeWords(store)} -n ${snapshot.namespace}`;
-  const failures = failureNotes(withoutResponders(down, members));
-  const messages = [
+  const stored = storedFindings({ ...cluster, namespace });
+  const failures = failureFindings(withoutResponders(down, members));
+  const causes = [
     ...failures.causes,
-    ...faults,
-    ...[describeReplicaProblems(members) ?? []].flat(),
-    ...podNotes(status, members, down, faults),
+    ...conditionFindings(status, stored),
+    ...(conditionOf(status, 'Stalled')?.reason === 'StoreAlarm' ? [] : streamFindings(members, 'Pod')),
+    ...podFindings(status, stored, down),
+    ...memberFindings(status, stored, members, down),
     ...failures.look,
-    ...(isBehind ? [`The status does not show the latest pod changes. Run \`${request}\`.`] : []),
-    ...(health?.reason === 'AdminUnreachable' && !hasExpiredCertificate(status)
-      ? [`To query the pods without the operator, run \`${query}\`.`]
-      : []),
+    ...ownAdvice(cluster, members, namespace),
+    ...stored.filter((finding) => !isKnownSource(finding)),
   ];
-  const causes = distinct(messages).map((message) => withStoreArguments(message, store));
   const remarks = [
-    ...certificateNotes(status, causes),
-    ...toleranceGainNotes(conclusion),
-    ...outdatedNotes(snapshot).map((note) => withStoreArguments(note, store)),
+    ...certificateFindings(status, causes),
+    ...toleranceGain(conclusion),
+    ...outdatedFindings(snapshot).map((finding) => withVia(finding, viaRaftCluster(storeArgumentsOf(spec)))),
   ];
-  const stale = staleness(cluster, snapshot.namespace);
   return {
-    namespace: snapshot.namespace,
+    namespace,
     name,
     store: spec.store.type,
     statefulSets: spec.members.map(({ statefulSet }) => statefulSet),
     ...conclusion,
-    ...(stale !== undefined && { verdict: 'unknown', summary: stale }),
-    notes: [...causes, ...remarks],
-    causes,
+    ...staleness(cluster, namespace),
+    findings: ranked([...causes, ...remarks]),
     operation,
     removals: (status.removals ?? []).slice(-shownRemovals).toReversed(),
   };
 }
 
-/** Why members are not live and pods are not members. Leaves out what one of `faults` says already. */
-function podNotes(
+/** The pods that are missing have findings of their own. */
+function conditionFindings(status: RaftClusterStatus, stored: readonly Finding[]): readonly Finding[] {
+  const health = conditionOf(status, 'QuorumHealthy');
+  const faults = faultsIn(status).filter(({ source }) => source !== 'Membership' && source !== 'QuorumUnknown');
+  const unknown = health?.status === 'Unknown' ? [{ source: 'QuorumUnknown', condition: health } as const] : [];
+  return [...faults, ...unknown].map(
+    ({ source, condition: { reason, message } }) => findAmong(stored, source) ?? quoted(source, reason, message),
+  );
+}
+
+/** Why pods are not members. Without a verified leader, the finding on quorum gives the cause for all pods. */
+function podFindings(
   status: RaftClusterStatus,
+  stored: readonly Finding[],
+  down: ReadonlyMap<string, PodFailure>,
+): readonly ReportFinding[] {
+  if (conditionOf(status, 'QuorumHealthy')?.status !== 'True') return [];
+  const isAnyMissing = faultsIn(status).some(({ source }) => source === 'Membership');
+  const entries = (status.absentees ?? []).flatMap(({ pod, why, message }) => {
+    const missing = findAmong(stored, 'Membership', pod);
+    const isImplied = down.has(pod) && ['Unreachable', 'NotAsked'].includes(why) && !(missing && isAnyMissing);
+    return isImplied
+      ? []
+      : [[pod, missing ?? findAmong(stored, 'Pod', pod) ?? quoted('Pod', why, message, pod)] as const];
+  });
+  return merged(inNameOrder(entries));
+}
+
+/** Why members are not live, and their repairs. */
+function memberFindings(
+  status: RaftClusterStatus,
+  stored: readonly Finding[],
   members: readonly MemberReport[],
   down: ReadonlyMap<string, PodFailure>,
-  faults: readonly string[],
-): readonly string[] {
-  // Without a verified leader, the health message gives the cause for all pods.
-  const hasLeader = conditionOf(status, 'QuorumHealthy')?.status === 'True';
-  const absentees = hasLeader ? (status.absentees ?? []) : [];
-  const messages = new Map(
-    absentees.flatMap(({ pod, why, message }) =>
-      down.has(pod) && ['Unreachable', 'NotAsked'].includes(why) ? [] : [[pod, message]],
-    ),
+): readonly ReportFinding[] {
+  const rows = status.members ?? [];
+  const [health, stalled] = [conditionOf(status, 'QuorumHealthy'), conditionOf(status, 'Stalled')];
+  const hasLeader = health?.status === 'True';
+  // The first member that a check blocks for this reason is the one that stalls the operator.
+  const stalling = hasLeader && rows.find(({ verdict, reason }) => verdict === 'Blocked' && reason === stalled?.reason);
+  const entries = members.flatMap(({ id, name, pod = '', state }) => {
+    const row = rows.find((each) => each.id === id);
+    if (!row || row === stalling || (!hasLeader && (state !== 'dead' || row.reason === health?.reason))) return [];
+    // A live member whose streams lag has a repair too.
+    if (row.live && row.replicaProblem !== 'NotCurrent' && !findAmong(stored, 'Member', name)?.steps[0]) return [];
+    const finding = memberFinding(stored, row, down.has(pod));
+    return isEmpty(finding) ? [] : [[name, finding] as const];
+  });
+  return merged(entries).map((finding) =>
+    finding.subjects.some((name) => down.has(name)) ? withoutNeedlessLabel(finding) : finding,
   );
-  for (const { id, name, pod = '', state } of members) {
-    const row = status.members?.find((each) => each.id === id);
-    // A live member whose streams lag has its repair in its message.
-    if (row && (!row.live || row.replicaProblem === 'NotCurrent') && (hasLeader || state === 'dead'))
-      messages.set(name, withoutImplied(row.message, down.has(pod)));
-  }
-  for (const [name, message] of messages)
-    if (message === '' || faults.some((fault) => fault.includes(message))) messages.delete(name);
-  return grouped([...messages].toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })));
+}
+
+/** For a status that does not show the pods as they are, or an operator that cannot reach them. */
+function ownAdvice({ name, spec, status }: StoredCluster, members: readonly MemberReport[], namespace: string) {
+  const wasLive = ({ id }: MemberReport) => status.members?.some((row) => row.id === id && row.live) === true;
+  const isBehind = members.some((member) => !responds(member) && wasLive(member));
+  const isCutOff =
+    conditionOf(status, 'QuorumHealthy')?.reason === 'AdminUnreachable' && !hasExpiredCertificate(status);
+  const request = step({ kind: 'Reconcile', namespace, raftCluster: name }, { lead: 'Run' });
+  const query = step(
+    { kind: 'QueryPods', namespace, store: storeWords(storeArgumentsOf(spec)) },
+    { lead: 'To query the pods without the operator, run' },
+  );
+  return [
+    isBehind && found('Access', 'StatusOutdated', text`The status does not show the latest pod changes. ${request}`),
+    isCutOff && found('Access', 'AdminUnreachable', text`${query}`),
+  ].filter((finding) => finding !== false);
 }
 
 /** Only a member that returned a view has a version. An older operator writes no `selfReport`, which gives `unknown`. */
@@ -127,13 +172,18 @@ function responseIn(
   return version === undefined ? 'none' : 'view';
 }
 
-/** Why the status is stale, or undefined if it is current. */
-function staleness({ name, generation, spec, status }: StoredCluster, namespace: string): string | undefined {
-  if (status.observedGeneration !== generation)
-    return `The operator has not reconciled the current spec. If this persists, run \`${sh`kubectl raft check -n ${namespace}`}\`.`;
-  return spec.suspend
-    ? `Suspended: the operator does not poll the store. To resume, run \`${sh`kubectl raft resume ${name} -n ${namespace}`}\`.`
-    : undefined;
+/** The verdict on a status that is stale, which replaces any other. Undefined if it is current. */
+function staleness({ name, generation, spec, status }: StoredCluster, namespace: string) {
+  const stale = (cause: 'StatusOutdated' | 'Suspended', state: string, remedy: Step) => ({
+    ...verdictOf([{ verdict: 'unknown', text: state }]),
+    staleness: found('Status', cause, sentences(state, remedy), name),
+  });
+  if (status.observedGeneration !== generation) {
+    const check = step({ kind: 'CheckInstallation', namespace }, { condition: 'If this persists', lead: 'run' });
+    return stale('StatusOutdated', 'The operator has not reconciled the current spec.', check);
+  }
+  const resume = step({ kind: 'Resume', namespace, raftCluster: name }, { lead: 'To resume, run' });
+  return spec.suspend ? stale('Suspended', 'Suspended: the operator does not poll the store.', resume) : undefined;
 }
 
 /** Throws `CommandError` for a RaftCluster that this version cannot read. */

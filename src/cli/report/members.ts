@@ -1,16 +1,18 @@
-import { render } from '../../api/advice/message.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { placementOf } from '../../api/failure-domains.ts';
 import type { Placement } from '../../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
-import { assess } from '../../membership/assess/assess.ts';
+import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { explain } from '../../membership/diagnose/explain.ts';
 import { desiredPodsOf, inRange, podName } from '../../membership/model/observation.ts';
-import type { Context } from '../../membership/state/context.ts';
 import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { found } from './findings.ts';
 
 export interface MemberReport extends Placement {
   readonly name: string;
@@ -121,16 +123,20 @@ function isPodOutdated(name: string, { sets, pods }: Snapshot): boolean | undefi
   return pod.revision !== set.revision;
 }
 
-/** One line for each StatefulSet with outdated pods, which need not be members. */
-export function outdatedNotes(snapshot: Snapshot): readonly string[] {
+/** One for each StatefulSet with outdated pods, which need not be members. */
+export function outdatedFindings(snapshot: Snapshot): readonly Finding[] {
   return [...snapshot.sets.values()].flatMap(({ name: set, strategy }) => {
     const pods = [...snapshot.pods.values()].filter(
       ({ name, ownerName }) => ownerName === set && isPodOutdated(name, snapshot),
     );
     if (pods.length === 0) return [];
-    const names = pods.map(({ name }) => name).join(', ');
-    const restart = sh`kubectl raft restart sts/${set} -n ${snapshot.namespace} --outdated`;
-    return `Outdated: ${names}.${strategy === 'OnDelete' ? ` With OnDelete they stay until you run: ${restart}` : ''}`;
+    const names = pods.map(({ name }) => name);
+    const restart = step(
+      { kind: 'RestartOutdated', namespace: snapshot.namespace, statefulSet: set },
+      { lead: 'With OnDelete they stay until you run:', form: 'bare', tail: '' },
+    );
+    const message = sentences(`Outdated: ${names.join(', ')}.`, strategy === 'OnDelete' && restart);
+    return found('Remark', 'PodsOutdated', message, ...names);
   });
 }
 
@@ -162,33 +168,21 @@ function stateOf(
   return { podStatus: 'scaled away', state: isInconclusive ? 'unknown' : 'dead' };
 }
 
-/** One line for each of these members whose removal or scale-down could lose data, according to the operator's data check. */
+/** One message for each of these members whose removal or scale-down could lose data, according to the operator's data check. */
 export function dataRisks(
   members: readonly MemberReport[],
   risk: 'removalRisk' | 'scaleDownRisk',
-  context: Context,
-): readonly string[] {
+  cluster: ClusterAssessment,
+): readonly (readonly [name: string, message: Message])[] {
+  const { context } = cluster;
   const { facts, settings, raft } = context;
   const policy = dataPolicyOf(context);
-  return raft.configuration
-    .filter((member) => members.some(({ id }) => id === member.id))
-    .map((member) => memberTarget(member, facts, settings))
-    .flatMap((target) => policy[risk](target, context) ?? policy.removalWarning(target, context) ?? [])
-    .map((found) => render(explain(found, assess(context))))
-    .toSorted();
-}
-
-/** One line for each distinct text, which names everything that it applies to. A command is shown for the first only. */
-export function grouped(entries: Iterable<readonly [name: string, text: string]>): readonly string[] {
-  return [...Map.groupBy(entries, ([, text]) => text.replace(/For details, run `.*?`/, '')).values()].map((alike) => {
-    const [names, text = ''] = [alike.map(([name]) => name).join(', '), alike[0]?.[1]];
-    return text.startsWith(`Pod ${names} `) ? text : `${names}: ${text}`;
+  return members.toSorted(byName).flatMap(({ id, name }) => {
+    const member = raft.configuration.find((each) => each.id === id);
+    const target = member && memberTarget(member, facts, settings);
+    const message = target && (policy[risk](target, context) ?? policy.removalWarning(target, context));
+    return message === undefined ? [] : [[name, explain(message, cluster)] as const];
   });
-}
-
-/** Leaves out each message that an earlier one contains. */
-export function distinct(messages: readonly string[]): readonly string[] {
-  return messages.filter((message, index) => !messages.slice(0, index).some((earlier) => earlier.includes(message)));
 }
 
 export function byName(a: MemberReport, b: MemberReport): number {

@@ -1,11 +1,13 @@
 /** The steps from a RaftCluster that observes NATS to one that removes servers. */
-import { patchCommand } from '../../api/manual-change.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { upgradeAdvice } from '../../membership/diagnose/advice/data.ts';
 import { cannotRemoveIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 
 /** Empty for other stores, and where nothing can be removed. */
-export function automaticAdvice({ discovered, context }: Inspection, raftCluster: string): readonly string[] {
+export function automaticAdvice({ discovered, context }: Inspection, raftCluster: string): readonly Message[] {
   const { group, clientPort, credentials } = discovered;
   const [{ set, hints }] = group;
   const views = context.raft.views.map(({ view }) => view);
@@ -20,10 +22,11 @@ export function automaticAdvice({ discovered, context }: Inspection, raftCluster
         `${name} ${old.version} cannot evacuate, so only servers without streams are removed. ${upgradeAdvice(context)}.`,
       ]
     : [];
-  const patch = patchCommand(raftCluster, set.namespace, { spec: { removal: { mode: 'Automatic' } } });
+  const patch = (lead: string) =>
+    step({ kind: 'LeaveObserveMode', namespace: set.namespace, raftCluster }, { lead, form: 'bare', tail: '' });
   if (credentials.password)
     return [
-      `The system user can log in. To let the operator remove servers, apply the manifest and run: ${patch}`,
+      text`The system user can log in. ${patch('To let the operator remove servers, apply the manifest and run:')}`,
       ...limit,
     ];
   return [
@@ -31,7 +34,7 @@ export function automaticAdvice({ discovered, context }: Inspection, raftCluster
     `${noCredentials} Automatic mode needs a user in the system account:`,
     '1. Add that user, and one in each account that has streams, unless clients are anonymous (docs/stores/nats.md#add-the-users).',
     '2. Repeat this command with --password-secret=nats-system-user and, for the account users, --account-users-secret=nats-account-users.',
-    `3. Apply the manifest and run: ${patch}`,
+    text`3. ${patch('Apply the manifest and run:')}`,
     ...limit,
   ];
 }

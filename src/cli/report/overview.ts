@@ -1,7 +1,11 @@
 /** The table with one row for each store, which `scan` and `status` without a name print. */
+import type { OtherCommand } from '../../api/advice/command.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import { table } from '../io/terminal.ts';
 import type { Line } from '../io/terminal.ts';
+import { summaryOf } from './data.ts';
 import type { Report } from './report.ts';
 
 type Row = Parameters<typeof table>[0][number];
@@ -23,8 +27,14 @@ export function overviewOf(all: readonly Named[], hasNamespaces: boolean) {
   return { header: aligned(header), row: (report: Report) => aligned(rowOf(report)) };
 }
 
+/** The line below the table, with the command that shows one store. */
+export function detailsLine(command: OtherCommand): Line {
+  return text`${step(command, { lead: 'Details:', form: 'bare', tail: '' })}`;
+}
+
 function rowOf(report: Report): Row {
-  const { namespace, name, store, voters, liveVoters, deadVoters, faultTolerance, summary, verdict } = report;
+  const { namespace, name, store, voters, liveVoters, deadVoters, faultTolerance, verdict } = report;
+  const summary = summaryOf(report);
   const counts = [voters, liveVoters, deadVoters, faultTolerance].map((count) => String(count ?? '-'));
   const status = report.usesRaft === false ? summary : { text: summary, tone: verdict };
   return [namespace, name, stores[store].name, ...counts, status];

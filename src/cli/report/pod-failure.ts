@@ -1,5 +1,10 @@
 /** What the scheduler and the kubelet say about a pod whose store is not running. */
-import { sh } from '../../api/shell.ts';
+import { wholeMessage } from '../../api/advice/finding.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import type { CommandKind, OtherCommand } from '../../api/advice/command.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { isContainerCrashLooping } from '../../controller/cache/projections.ts';
 import type * as k8s from '../../kube/models.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
@@ -8,13 +13,14 @@ import type { Settings } from '../../membership/model/settings.ts';
 import { whyNotRunning } from '../../membership/views/not-running.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import { grouped } from './members.ts';
+import { found, merged } from './findings.ts';
+import type { ReportFinding } from './findings.ts';
 
 export interface PodFailure {
   /** Does not name the pod, so that pods with the same cause can share a line. */
-  readonly cause: string;
+  readonly cause: Message;
   /** A command that shows more. Absent while the pod is only starting or stopping. */
-  readonly details?: string;
+  readonly details?: OtherCommand;
 }
 
 /** By name, the desired pods of a store that are down. */
@@ -34,13 +40,14 @@ export function podFailure(pod: Pod | undefined, settings: Settings): PodFailure
   const facts = { sets: new Map(), pods: new Map([[name, pod]]) };
   const notRunning = whyNotRunning(name, { facts, settings, raft: { newest: new Map() } });
   if (!notRunning) return undefined;
-  const describe = sh`kubectl describe pod ${name} -n ${namespace}`;
+  const describe = { kind: 'DescribePod', namespace, pods: [name] } satisfies OtherCommand;
   if (notRunning.reason === nodeLost) return { cause: `Node ${node} is not Ready.`, details: describe };
   if (terminating) return { cause: 'The pod is terminating.' };
-  if (at(status, 'phase') === 'Failed') return { cause: `The pod has failed${reasonIn(status)}`, details: describe };
+  if (at(status, 'phase') === 'Failed')
+    return { cause: text`The pod has failed${reasonIn(status, 'the kubelet')}`, details: describe };
   const scheduled = listAt(status, 'conditions').find((each) => at(each, 'type') === 'PodScheduled');
   if (at(scheduled, 'status') === 'False')
-    return { cause: `The pod is not scheduled${reasonIn(scheduled)}`, details: describe };
+    return { cause: text`The pod is not scheduled${reasonIn(scheduled, 'the scheduler')}`, details: describe };
 
   const unfinished = listAt(status, 'initContainerStatuses').filter(
     (each) => at(each, 'state', 'terminated', 'exitCode') !== 0,
@@ -52,41 +59,36 @@ export function podFailure(pod: Pod | undefined, settings: Settings): PodFailure
   const waiting = at(container, 'state', 'waiting');
   const exit = at(container, 'state', 'terminated') ?? at(container, 'lastState', 'terminated');
   if (exit === undefined || (waiting !== undefined && at(waiting, 'reason') !== 'CrashLoopBackOff'))
-    return { cause: `${subject} cannot start${reasonIn(waiting)}`, details: describe };
+    return { cause: text`${subject} cannot start${reasonIn(waiting, 'the kubelet')}`, details: describe };
   // The termination message is left out: it can be the end of the log, with whatever the store printed.
   const how = `exited with code ${Number(at(exit, 'exitCode'))} (${textAt(exit, 'reason') ?? 'Error'})`;
-  const logs = sh`kubectl logs -n ${namespace} ${name} -c ${textAt(container, 'name') ?? ''}`;
-  return at(container, 'state', 'terminated') === undefined
-    ? { cause: `${subject} is crash-looping: it ${how}.`, details: `${logs} --previous` }
-    : { cause: `${subject} ${how}.`, details: logs };
+  const isPrevious = at(container, 'state', 'terminated') === undefined;
+  return {
+    cause: isPrevious ? `${subject} is crash-looping: it ${how}.` : `${subject} ${how}.`,
+    details: { kind: 'ShowContainerLog', namespace, pod: name, container: textAt(container, 'name') ?? '', isPrevious },
+  };
 }
 
-/** What a report says about pods that are down: one line for each cause, and the command for the first pod. */
-export function failureNotes(down: ReadonlyMap<string, PodFailure>) {
-  const causes = grouped([...down].map(([pod, { cause }]) => [pod, cause]));
-  const looks = [...down].flatMap(([pod, { details }]) =>
-    details ? `To see why ${pod} fails, run \`${details}\`.` : [],
+/** One finding for each cause, and one with the command for the first pod. That comes after any repair of a member. */
+export function failureFindings(down: ReadonlyMap<string, PodFailure>) {
+  const causes: readonly ReportFinding[] = merged(
+    [...down].map(([pod, { cause }]) => [pod, found('Container', 'PodDown', cause, pod)]),
+  );
+  const looks: readonly Finding[] = [...down].flatMap(([pod, { details }]) =>
+    details ? found('Member', 'PodDown', text`${step(details, { lead: `To see why ${pod} fails, run` })}`, pod) : [],
   );
   return { causes, look: looks.slice(0, 1) };
 }
 
-/** A member's message without the reason why it is kept, and for a pod that is down without what its cause implies. */
-export function withoutImplied(message: string, isDown: boolean): string {
-  return message.replaceAll(isDown ? implied : kept, '').trim();
-}
-
-const kept = /^Pod is desired by StatefulSet \S+ \([^)]*\)\. /g;
-
-/** The sentences of a member's message that the cause makes redundant. */
-const implied =
-  /(Pod is desired by StatefulSet \S+ \([^)]*\)|The member (is unreachable|does not respond|has a pod that (has not started|is not running \(\w+\))))\. ?/g;
-
-/** The cause and the command, before the operator's message if there is one. That may have a command already. */
-export function describePodFailure({ cause, details }: PodFailure, message = ''): string {
-  const isNeeded = details !== undefined && !/kubectl (logs|describe)/.test(message);
-  return [cause, isNeeded && `For details, run \`${details}\`.`, withoutImplied(message, true)]
-    .filter(Boolean)
-    .join(' ');
+/** The cause and the command, before the operator's finding if there is one. That may have such a command already. */
+export function describePodFailure({ cause, details }: PodFailure, finding?: Finding): Message {
+  const looks = new Set<string>(['DescribePod', 'ShowLog', 'ShowPreviousLog'] satisfies CommandKind[]);
+  const hasLook = finding?.steps.some(({ command }) => looks.has(command.kind)) === true;
+  return sentences(
+    cause,
+    details && !hasLook && step(details, { lead: 'For details, run' }),
+    finding && wholeMessage(finding),
+  );
 }
 
 /** If no container declares the port, any of them may be the store. */
@@ -105,9 +107,10 @@ function hasFailed(container: k8s.ContainerStatus): boolean {
 }
 
 /** ` (Unschedulable): 0/3 nodes are available.` */
-function reasonIn(state: Pick<k8s.PodCondition, 'reason' | 'message'> | undefined): string {
+function reasonIn(state: Pick<k8s.PodCondition, 'reason' | 'message'> | undefined, source: string): Message {
   const [reason, message] = [textAt(state, 'reason'), textAt(state, 'message')];
   // The scheduler appends an account of every node that preemption would not free.
-  const text = message?.replace(/,? *preemption: .*/s, '').replace(/[.\s]+$/, '');
-  return `${reason ? ` (${reason})` : ''}${text ? `: ${text.slice(0, 400)}` : ''}.`;
+  const words = message?.replace(/,? *preemption: .*/s, '').replace(/[.\s]+$/, '');
+  const named = reason ? text` (${evidence(source, reason)})` : '';
+  return text`${named}${words ? text`: ${evidence(source, words.slice(0, 400))}` : ''}.`;
 }

@@ -1,4 +1,5 @@
 import { counted } from '../../api/text.ts';
+import { assess } from '../../membership/assess/assess.ts';
 import { quorumLimit, safeMargin } from '../../membership/assess/min-safe-replicas.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { podName } from '../../membership/model/observation.ts';
@@ -41,7 +42,7 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
   const live = staying.filter(({ state }) => state === 'live').length;
   const unknown = staying.filter(({ state }) => state === 'unknown').length;
   const { minSafeReplicas, minSafeCause, scaleDownWarning } = row;
-  const named = dataRisks(stopped, 'scaleDownRisk', context);
+  const named = dataRisks(stopped, 'scaleDownRisk', assess(context)).map(([, risk]) => risk);
   // A stream may have been created after the placement was read.
   const risks = named.length === 0 && minSafeCause !== undefined && replicas < minSafeReplicas ? [minSafeCause] : named;
   const isSafe = replicas >= (limitForQuorum(inspection, statefulSet) ?? minSafeReplicas);
@@ -58,8 +59,8 @@ export function previewOf(inspection: Inspection, report: Report, statefulSet: s
     `${live} of ${voters} voters stay live (quorum: ${quorum}).${before >= 0 ? ` ${tolerance}` : ''}`,
     ...(criticalDomain && before >= 0 ? [`Afterwards, losing ${lossOf(criticalDomain, unknown === 0)}`] : []),
     ...(isSafe ? [] : [safeStep(row, set.replicas)]),
-    ...[...risks, ...(risks.length > 0 ? scaleDownAdvice({ replicas, stopped }, report, context) : [])].map((note) =>
-      inTermsOfFlags(note),
+    ...[...risks, ...(risks.length > 0 ? scaleDownAdvice({ replicas, stopped }, report, context) : [])].map((message) =>
+      inTermsOfFlags(message),
     ),
     ...(room ? [room.message] : []),
     ...(set.deletesClaims === true

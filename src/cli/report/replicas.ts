@@ -1,26 +1,27 @@
 /** What a report says about a store whose members hold replicas of streams. For other stores, nothing. */
-import { commandLine } from '../../api/advice/command.ts';
-import { plainShell } from '../../api/advice/commands/builder.ts';
-import { render, stepsIn } from '../../api/advice/message.ts';
-import type { MessagePart } from '../../api/advice/message.ts';
-import { fromParts, partsOf } from '../../api/advice/text.ts';
-import { patchCommand } from '../../api/manual-change.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import { stepsIn } from '../../api/advice/message.ts';
+import type { Message, MessagePart } from '../../api/advice/message.ts';
+import { hasCommand } from '../../api/advice/ranking.ts';
+import { step } from '../../api/advice/step.ts';
+import { fromParts, partsOf, sentences, text } from '../../api/advice/text.ts';
 import { describeReplicaProblems } from '../../api/replica-problems.ts';
-import { sh } from '../../api/shell.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
-import { describeLagging } from '../../membership/assess/impaired-voters.ts';
-import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
-import { refuseScaleDown } from '../../membership/data/room-checks.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
 import { firstFailure } from '../../membership/model/check.ts';
+import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
+import { refuseScaleDown } from '../../membership/data/room-checks.ts';
 import type { ReplicaGroup } from '../../membership/model/evidence.ts';
+import { describeLagging } from '../../membership/assess/impaired-voters.ts';
 import type { Context } from '../../membership/state/context.ts';
 import type { Target } from '../../membership/state/target.ts';
 import { quorumOf } from '../../membership/views/quorum.ts';
 import { cannotRemoveIn, holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
+import { readErrorFindings } from './access-advice.ts';
+import { found, trimmed } from './findings.ts';
 import type { MemberReport } from './members.ts';
 import type { Report } from './report.ts';
 import { inStopOrder } from './room.ts';
@@ -36,54 +37,75 @@ export function groupsHeldBy(members: readonly MemberReport[], { facts }: Contex
   return [...names].toSorted();
 }
 
-/** Follows the lines that name the streams of the dead members. */
-export function replicaNotes({ context, readErrors }: Inspection, members: readonly MemberReport[]): readonly string[] {
+/** The live members whose streams may be down. */
+export function streamFindings(members: readonly MemberReport[], source: 'Pod' | 'Data'): readonly Finding[] {
+  const message = describeReplicaProblems(members);
+  const names = members.flatMap(({ name, replicaProblem }) => (replicaProblem === undefined ? [] : name));
+  return message === undefined ? [] : [found(source, 'StreamsUnhealthy', message, ...names)];
+}
+
+/** Follows the findings that name the streams of the dead members. */
+export function replicaFindings(inspection: Inspection, members: readonly MemberReport[]): readonly Finding[] {
+  const { context } = inspection;
   if (!dataPolicyOf(context).evacuation) return [];
   const dead = members.filter(({ state }) => state === 'dead');
+  const names = dead.map(({ name }) => name);
   const held = groupsHeldBy(dead, context);
-  // A health check that timed out is no finding, but is mentioned.
-  const lagging = describeReplicaProblems(members) ?? describeLagging(assess(context));
-  const warning =
-    `Do not remove a dead member by hand while it may hold ${nounOf(context)}s: that drops its replicas. ` +
-    'Bring its pod back with its PVC, and scale down with spec.replicas of a RaftCluster.';
+  const warning = sentences(
+    `Do not remove a dead member by hand while it may hold ${nounOf(context)}s: that drops its replicas.`,
+    step(
+      { kind: 'ReturnDeadPods', pods: dead.flatMap(({ pod }) => pod ?? []) },
+      { lead: 'Bring its pod back with its PVC, and scale down with spec.replicas of a RaftCluster' },
+    ),
+  );
   const movable = unsupportedIn(context.raft) === undefined ? inStopOrder(dead, context) : [];
   const commands = movable.map((target) => commandList(target, context)).find((list) => list.length > 0) ?? [];
+  const unhealthy = streamFindings(members, 'Data');
+  // A health check that timed out does not change the verdict, but is mentioned.
+  const lagging = unhealthy.length === 0 ? describeLagging(assess(context)) : undefined;
   return [
-    ...(held ? [] : readErrors),
-    ...(held?.length === 0 ? [] : [warning]),
-    ...commands,
-    ...(lagging ? [lagging] : []),
+    ...(held ? [] : readErrorFindings(inspection, 'Data')),
+    ...[...(held?.length === 0 ? [] : [warning]), ...commands].map((each) =>
+      found('Data', 'DataAtRisk', each, ...names),
+    ),
+    ...unhealthy,
+    ...(lagging ? [found('Data', 'StreamsUnhealthy', lagging)] : []),
   ];
 }
 
-/** One note for each remedy and login. The commands of another member depend on where these streams land. */
-function commandList(target: Target, context: Context): readonly string[] {
-  const batches = Map.groupBy(manualSteps(target, context), ({ remedy, user }) =>
-    [`To empty ${labelOf(target)}:`, remedy, `As ${user}, run`].filter(Boolean).join(' '),
-  );
-  return [...batches].map(([lead, steps]) =>
-    [lead, ...steps.map(({ command }) => `\`${commandLine(command, plainShell)}\``)].join(' '),
+/** One message for each remedy and login. The commands of another member depend on where these streams land. */
+function commandList(target: Target, context: Context): readonly Message[] {
+  const batches = Map.groupBy(manualSteps(target, context), ({ remedy, user }) => JSON.stringify([remedy, user]));
+  const purpose = `To empty ${labelOf(target)}:`;
+  return [...batches.values()].map((batch) =>
+    sentences(
+      ...batch.map(({ command, remedy, user }, index) => {
+        if (index > 0) return step(command, { lead: '', tail: '' });
+        if (remedy === undefined) return step(command, { lead: `${purpose} As ${user}, run`, tail: '' });
+        return sentences(purpose, remedy, step(command, { lead: `As ${user}, run`, tail: '' }));
+      }),
+    ),
   );
 }
 
-interface Step {
+interface ScaleDown {
   readonly replicas: number;
   /** The members whose pods it stops. */
   readonly stopped: readonly MemberReport[];
 }
 
 /** What a plain scale-down does to the streams, and how to scale down safely. */
-export function scaleDownAdvice(step: Step, report: Report, context: Context): readonly string[] {
+export function scaleDownAdvice(scaleDown: ScaleDown, report: Report, context: Context): readonly Message[] {
   if (!dataPolicyOf(context).evacuation) return [];
-  const staying = report.members.filter((member) => member.state !== 'dead' && !step.stopped.includes(member));
+  const staying = report.members.filter((member) => member.state !== 'dead' && !scaleDown.stopped.includes(member));
   const kept = ({ members }: ReplicaGroup) => staying.filter(({ id }) => members.includes(id)).length;
   const { replicaPlacement: placement } = context.facts;
   const affected = (placement?.kind === 'known' ? placement.groups : []).filter(({ members }) =>
-    step.stopped.some(({ id }) => members.includes(id)),
+    scaleDown.stopped.some(({ id }) => members.includes(id)),
   );
-  const sentence = (groups: readonly ReplicaGroup[], text: string) =>
+  const sentence = (groups: readonly ReplicaGroup[], effect: string) =>
     groups.length > 0
-      ? `${counted(groups.length, nounOf(context))} ${text}: ${someOf(groups.map(({ name }) => name))}.`
+      ? `${counted(groups.length, nounOf(context))} ${effect}: ${someOf(groups.map(({ name }) => name))}.`
       : [];
   const stranded = affected.filter((group) => kept(group) === 0);
   const stalled = affected.filter((group) => kept(group) > 0 && kept(group) < quorumOf(group.members.length));
@@ -91,35 +113,41 @@ export function scaleDownAdvice(step: Step, report: Report, context: Context): r
   return [
     sentence(stranded, 'would have no running replica'),
     sentence(stalled, 'would lose quorum'),
-    safeWay(step, report),
-    obstaclesTo(step, context) ?? sentence(large, `must first be lowered to ${counted(staying.length, 'replica')}`),
+    safeWay(scaleDown, report),
+    obstaclesTo(scaleDown, context) ??
+      sentence(large, `must first be lowered to ${counted(staying.length, 'replica')}`),
   ].flat();
 }
 
-function safeWay({ replicas }: Step, { operation, namespace, name }: Report): string {
+function safeWay({ replicas }: ScaleDown, { operation, namespace, name }: Report): Message {
   const how =
     'To scale down safely, set spec.replicas of a RaftCluster in Automatic mode (docs/guides/scaling.md). ' +
     'The operator then evacuates each member before its pod stops.';
-  const init = sh`\`kubectl raft init sts/${name} -n ${namespace}\``;
-  if (!operation) return `${how} Start with ${init}.`;
-  const patch = patchCommand(operation.raftCluster, namespace, { spec: { replicas } });
-  const run = operation.mode === 'Automatic' ? 'Run' : `Follow ${init} to that mode, and run`;
-  return `${how} ${run}: ${patch}`;
+  const init = { kind: 'PrintManifest', namespace, store: [`sts/${name}`] } as const;
+  if (!operation) return sentences(how, step(init, { lead: 'Start with' }));
+  const patch = { kind: 'PlanScaleDown', namespace, raftCluster: operation.raftCluster, replicas } as const;
+  const bare = { form: 'bare', tail: '' } as const;
+  if (operation.mode === 'Automatic') return sentences(how, step(patch, { lead: 'Run:', ...bare }));
+  return sentences(
+    how,
+    step(init, { lead: 'Follow', tail: ' to that mode,' }),
+    step(patch, { lead: 'and run:', ...bare, isSequel: true }),
+  );
 }
 
 /** `roomOf` reports room for all steps together. */
 const checksBesideRoom = evacuationChecks.filter(([name]) => name !== 'receiverAvailable' && name !== 'roomKept');
 
 /** Why the operator could not evacuate one of these members now, and the commands that end that. */
-function obstaclesTo({ stopped }: Step, context: Context): readonly string[] | undefined {
+function obstaclesTo({ stopped }: ScaleDown, context: Context): readonly Message[] | undefined {
   const unsupported = unsupportedIn(context.raft);
   const [refusal, ...commands] = unsupported === undefined ? firstRefusal(inStopOrder(stopped, context), context) : [];
   const causes = [unsupported, refusal, cannotRemoveIn(context.raft)].filter((each) => each !== undefined);
-  return causes.length === 0 ? undefined : [`That is blocked now. ${causes.join(' ')}`, ...commands];
+  return causes.length === 0 ? undefined : [text`That is blocked now. ${sentences(...causes)}`, ...commands];
 }
 
 /** The message of the first member that is blocked, followed by the list to which it refers. */
-function firstRefusal(stopping: readonly Target[], context: Context): readonly string[] {
+function firstRefusal(stopping: readonly Target[], context: Context): readonly Message[] {
   const hasRoom = refuseScaleDown(stopping, context) === undefined;
   // The advice of `allMovable` starts a move, which needs room.
   const checks = checksBesideRoom.filter(([name]) => hasRoom || name !== 'allMovable');
@@ -128,12 +156,12 @@ function firstRefusal(stopping: readonly Target[], context: Context): readonly s
     if (refusal?.verdict !== 'Blocked') continue;
     const message = explain(refusal.message, assess(context));
     const steps = stepsIn(message);
-    const isListed = steps.some(({ command: { kind } }) => kind === 'ListMoves' || kind === 'ListMovesForScaleDown');
-    if (!isListed) return [render(message)];
+    if (!steps.some(({ command: { kind } }) => kind === 'ListMoves' || kind === 'ListMovesForScaleDown'))
+      return [message];
     // The list replaces the first command and the reference to the others.
-    const commands = new Set<unknown>(steps.filter(({ isSequel }) => isSequel));
+    const commands = new Set<unknown>(steps.filter(hasCommand));
     const rest = fromParts(partsOf<MessagePart>(message).filter((part) => !commands.has(part)));
-    return [render(rest).trimEnd(), ...commandList(target, context)];
+    return [trimmed(rest), ...commandList(target, context)];
   }
   return [];
 }

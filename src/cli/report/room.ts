@@ -1,9 +1,10 @@
+import type { Message } from '../../api/advice/message.ts';
+import { text } from '../../api/advice/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
-import { render } from '../../api/advice/message.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { loadsAfter, refuseScaleDown } from '../../membership/data/room-checks.ts';
 import { describeLoad, headroomPercent } from '../../membership/data/room.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import type { StorageKind } from '../../membership/model/evidence.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTargets } from '../../membership/state/target.ts';
@@ -14,7 +15,7 @@ import type { MemberReport } from './members.ts';
 export interface Room {
   /** Absent if unknown, which blocks the scale-down too. */
   readonly fits?: boolean;
-  readonly message: string;
+  readonly message: Message;
   readonly headroomPercent: number;
   /** The most that each member which may receive a replica could need, the fullest first. */
   readonly members: readonly {
@@ -37,10 +38,10 @@ export function roomOf(stopped: readonly MemberReport[], context: Context): Room
     limitBytes: capacity.limit,
   }));
   const details = { headroomPercent, members };
-  const cause = refusal && render(explain(refusal.message, assess(context)));
+  const cause = explain(refusal?.message ?? '', assess(context));
   if (refusal?.verdict === 'Blocked')
-    return { fits: false, message: `Planned scaling would not start. ${cause}`, ...details };
-  if (refusal) return { message: `The room is unknown, so planned scaling would wait. ${cause}`, ...details };
+    return { fits: false, message: text`Planned scaling would not start. ${cause}`, ...details };
+  if (refusal) return { message: text`The room is unknown, so planned scaling would wait. ${cause}`, ...details };
   const [fullest] = loads;
   return fullest && { fits: true, message: `There is room for planned scaling: ${describeLoad(fullest)}`, ...details };
 }

@@ -1,8 +1,12 @@
 /** What `status` prints for a store that needs attention: the cause, the members and one next step, on one screen. */
+import { mapWords } from '../../api/advice/message.ts';
+import type { Message } from '../../api/advice/message.ts';
 import { withPaths } from '../../api/links.ts';
+import { beginningsOf } from '../io/layout.ts';
 import type { Line } from '../io/terminal.ts';
-import { adviceOf, lookAtMember } from './advice.ts';
-import { sentencesOf } from './first-step.ts';
+import { adviceOf } from './advice.ts';
+import { noteOf } from './findings.ts';
+import { lookAtMember } from './look.ts';
 import { briefTable } from './member-table.ts';
 import type { Report } from './report.ts';
 import { countLines, headline, paragraphs, removalTable, reportText } from './text.ts';
@@ -12,12 +16,13 @@ type Fits = (lines: readonly Line[]) => boolean;
 
 interface Screen {
   readonly headline: Line;
-  readonly causes: readonly string[];
+  readonly causes: readonly Message[];
   readonly counts: readonly Line[];
   readonly members: readonly Line[];
-  readonly remarks: readonly string[];
+  readonly remarks: readonly Message[];
   readonly removals: readonly Line[];
-  readonly step: string | undefined;
+  readonly noStep: string | undefined;
+  readonly step: Message | undefined;
   /** What only -o wide shows. */
   readonly omitted: string | undefined;
 }
@@ -30,18 +35,22 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
   const table = briefTable(report);
   const [counts, ...tolerances] = countLines(report);
   const linked: Screen = {
-    headline: headline({ ...report, summary: advice.summary }),
+    headline: headline(report, report.summary),
     causes: advice.causes,
     counts: counts === undefined ? [] : [counts],
     members: table.lines,
     remarks: [],
     removals: [],
+    noStep: advice.step === undefined ? advice.noStep : undefined,
     step: advice.step,
     omitted: advice.hasLaterSteps ? 'the next steps' : 'the full report',
   };
   const essential = fits(linesOf(linked)) ? linked : withoutUrls(linked);
   // What is cut off may be a condition for the step, so a harmless one takes its place.
-  if (!fits(linesOf(essential))) return linesOf(clipped({ ...essential, step: lookAtMember(report) }, fits));
+  if (!fits(linesOf(essential))) {
+    const look = lookAtMember(report);
+    return linesOf(clipped({ ...essential, step: look && noteOf(look) }, fits));
+  }
 
   let screen = essential;
   let isComplete = advice.isComplete && table.isComplete;
@@ -53,6 +62,7 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
   };
   for (const cause of advice.otherCauses)
     add(...beginningsOf(cause).map((text) => ({ causes: [...screen.causes, text] })));
+  add({ noStep: advice.noStep });
   for (const remark of advice.remarks) add({ remarks: [...screen.remarks, remark] });
   add({ counts: [...screen.counts, ...tolerances] });
   add({ removals: removalTable(report, now) });
@@ -60,29 +70,24 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
 }
 
 function linesOf(screen: Screen): readonly Line[] {
-  const { causes, counts, members, remarks, removals, step, omitted } = screen;
+  const { causes, counts, members, remarks, removals, noStep, step, omitted } = screen;
   const top = causes.length > 0 ? [[screen.headline, ...causes], counts] : [[screen.headline, ...counts]];
-  const last = [step, omitted && `For ${omitted}, add -o wide.`].filter((line) => line !== undefined);
+  const last = [noStep, step, omitted && `For ${omitted}, add -o wide.`].filter((line) => line !== undefined);
   return paragraphs([...top, members, remarks, removals, last]);
 }
 
 /** A URL takes up to two more rows than its path. */
 function withoutUrls(screen: Screen): Screen {
-  return { ...screen, causes: screen.causes.map(withPaths), step: screen.step && withPaths(screen.step) };
+  const shortened = (message: Message) => mapWords(message, withPaths);
+  return { ...screen, causes: screen.causes.map(shortened), step: screen.step && shortened(screen.step) };
 }
 
 /** Drops sentences from the end of the causes, until the rest fits. */
 function clipped(screen: Screen, fits: Fits): Screen {
   const { causes } = screen;
   const forms = causes
-    .map((cause, index) => beginningsOf(cause).map((text) => causes.slice(0, index).concat(text)))
+    .map((cause, index) => beginningsOf(cause).map((text) => [...causes.slice(0, index), text]))
     .toReversed()
     .flat();
   return { ...screen, causes: forms.find((form) => fits(linesOf({ ...screen, causes: form }))) ?? [] };
-}
-
-/** The text, and then the text with ever fewer sentences. */
-function beginningsOf(text: string): readonly string[] {
-  const sentences = sentencesOf(text);
-  return sentences.map((_, dropped) => sentences.slice(0, sentences.length - dropped).join(' '));
 }

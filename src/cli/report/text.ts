@@ -1,8 +1,11 @@
-import { text } from '../../api/advice/text.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { describeTolerances } from '../../api/failure-domains.ts';
 import { formatDuration } from '../../page/time.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { spreadingAdvice } from './failure-domains.ts';
+import { summaryOf } from './data.ts';
+import { spreadingFindings } from './failure-domains.ts';
+import { noteOf, trimmed } from './findings.ts';
 import { fullTable } from './member-table.ts';
 import type { Report } from './report.ts';
 import { table } from '../io/terminal.ts';
@@ -10,13 +13,18 @@ import type { Line } from '../io/terminal.ts';
 
 /** Renders a whole report as text, verdict first. `now` is wall time in milliseconds. */
 export function reportText(report: Report, now: number): readonly Line[] {
-  const { notes, preview } = report;
+  const { findings, preview } = report;
   return paragraphs([
-    [headline(report), ...countLines(report), ...operationLines(report), ...deletionGuardLine(report)],
+    [
+      headline(report, summaryOf(report)),
+      ...countLines(report),
+      ...operationLines(report),
+      ...deletionGuardLine(report),
+    ],
     fullTable(report),
-    notes,
+    findings.map((finding) => sentences(noteOf(finding), finding.noStep)),
     guardProblem(report),
-    spreadingAdvice(report),
+    spreadingLines(report),
     removalTable(report, now),
     preview ? [{ text: preview.summary, tone: preview.verdict }, ...preview.notes] : [],
   ]);
@@ -27,7 +35,7 @@ export function paragraphs(all: readonly (readonly Line[])[]): readonly Line[] {
   return all.filter((lines) => lines.length > 0).flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines));
 }
 
-export function headline({ namespace, name, summary, verdict }: Report): Line {
+export function headline({ namespace, name, verdict }: Report, summary: Message): Line {
   return [`${namespace}/${name}: `, { text: summary, tone: verdict }];
 }
 
@@ -53,7 +61,11 @@ function operationLines({ operation }: Report): readonly Line[] {
 
 function guardProblem({ operation }: Report): readonly Line[] {
   const { state = '', problem, waiting = [] } = operation?.disruptionGuard ?? {};
-  return problem === undefined ? [] : [...waiting, [{ text: state, tone: 'findings' }, `: ${problem}`]];
+  return problem === undefined ? [] : [...waiting, [{ text: state, tone: 'findings' }, text`: ${problem}`]];
+}
+
+function spreadingLines(report: Report): readonly Line[] {
+  return spreadingFindings(report).flatMap(({ state, steps }) => [trimmed(state), sentences(...steps)]);
 }
 
 function deletionGuardLine({ deletionGuard }: Report): readonly Line[] {

@@ -1,5 +1,11 @@
 /** The steps from a new installation of Vault or OpenBao to a RaftCluster that is Ready. */
-import { sh } from '../../api/shell.ts';
+import type { OtherCommand } from '../../api/advice/command.ts';
+import { tokenVariableOf } from '../../api/advice/commands/vault.ts';
+import type { VaultCli } from '../../api/advice/commands/vault.ts';
+import type { Finding } from '../../api/advice/finding.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import { someOf } from '../../api/text.ts';
 import { podsWithoutLiveMember } from '../../membership/checks/anonymous-checks.ts';
@@ -7,11 +13,9 @@ import type { Member, ReadResult } from '../../membership/model/evidence.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { servers } from '../../controller/observe/servers.ts';
 import { profiles } from '../discover/stores.ts';
-import type { Workload } from '../discover/workloads.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { storeWords, withoutLogin } from '../io/printed-commands.ts';
-
-const policyName = 'raftcluster-operator';
+import { found, orNoStep } from './findings.ts';
 
 function policyOf(identityPath: string): readonly string[] {
   const rule = (path: string, capability: string) =>
@@ -24,96 +28,117 @@ function policyOf(identityPath: string): readonly string[] {
   ];
 }
 
-/**
- * Shell commands that create the policy and the token's Secret, and apply the RaftCluster. Empty for other stores, and until
- * a pod is unsealed. Tokens pass only through standard input, so they reach no process list and no audit log of Kubernetes.
- */
-export function tokenCommands(inspection: Inspection, hasGuards: boolean): readonly string[] {
+/** A script that creates the policy and the token's Secret, and applies the RaftCluster. Empty for other stores, and until a pod is unsealed. */
+export function tokenCommands(inspection: Inspection, hasGuards: boolean): readonly Message[] {
   const { group } = inspection.discovered;
   const [{ set, type }] = group;
   const [pod] = podsWhere(inspection, isUnsealed);
   const { identityPath } = profiles[type];
   if (identityPath === undefined || pod === undefined) return [];
-  const variable = tokenVariableOf(type);
-  const { namespace } = set;
-  const run = (command: string) => withToken(command, pod, group[0]);
-  const secret = `${set.name}-operator`;
+  const cli = cliIn(pod, inspection);
+  const variable = tokenVariableOf(cli);
+  const secret = { namespace: set.namespace, secret: `${set.name}-operator` };
   const store = storeWords({ ...withoutLogin(inspection.given), named: group.map((each) => each.set.name) });
-  const flags = [`--token-secret=${secret}`, ...(hasGuards ? ['--guards'] : [])];
+  const line = (command: OtherCommand) => text`${step(command, { lead: '', form: 'bare', tail: '' })}`;
   return [
     `# ${stores[type].name} needs a policy and a token for the operator.`,
     `# Set ${variable} to the token of an administrator, and run:`,
-    `${run(`policy write ${policyName} -`)} <<EOF &&`,
+    line({ kind: 'WriteVaultPolicy', ...cli }),
     `$${variable}`,
     ...policyOf(identityPath),
     'EOF',
-    `token=$(echo "$${variable}" | ${run(`token create -orphan -period=24h -policy=${policyName} -field=token`)}) &&`,
-    sh`printf %s "$token" | kubectl create secret generic ${secret} -n ${namespace} --from-file=token=/dev/stdin &&`,
-    sh`kubectl raft init ${store} -n ${namespace} ${flags} | kubectl apply -n ${namespace} -f -`,
+    line({ kind: 'CreateVaultToken', ...cli }),
+    line({ kind: 'StoreVaultToken', ...secret }),
+    line({ kind: 'ApplyVaultManifest', ...secret, store, hasGuards }),
   ];
 }
 
 /** How to initialize, join and unseal the pods that need it. Empty for other stores. */
-export function startAdvice(inspection: Inspection): readonly string[] {
-  const { discovered, snapshot, context } = inspection;
-  const [{ set, type, container }] = discovered.group;
-  const { program: cli } = servers[type];
-  const { identityPath } = profiles[type];
-  if (identityPath === undefined) return [];
-  const run = (pod: string, ...command: readonly string[]) =>
-    sh`kubectl exec -it -n ${set.namespace} ${pod} -c ${container.name} -- ${cli} operator ${command}`;
+export function startFindings(inspection: Inspection): readonly Finding[] {
+  if (profiles[inspection.discovered.group[0].type].identityPath === undefined) return [];
+  const sealed = podsWhere(inspection, (result) => result.kind === 'failed' && result.failure === 'sealed');
   const empty = podsWhere(inspection, (result) => result.kind === 'notClustered' && result.usesRaft === undefined);
-  const [sealed] = podsWhere(inspection, (result) => result.kind === 'failed' && result.failure === 'sealed');
-  const [unsealed] = podsWhere(inspection, isUnsealed);
-  const advice = sealed === undefined ? [] : [`Unseal each sealed pod: ${run(sealed, 'unseal')}`];
-  const [first] = empty;
-  if (first === undefined) return advice;
-  // A pod that did not respond may hold the data, and initializing another would start a second cluster.
-  const pods = desiredPodsOf(set);
-  const uncreated = pods.filter((pod) => !snapshot.pods.has(pod));
-  if (empty.length + uncreated.length === pods.length && context.raft.newest.size === empty.length) {
-    if (uncreated.length === 0)
-      return [`If this is a new installation, initialize one pod only: ${run(first, 'init')}`];
-    // Under OrderedReady, the other pods wait for this one, also if it has lost its volume.
-    const pvcs = sh`kubectl get pvc -n ${set.namespace}`;
-    return [
-      `Check that the pods that are not created yet (${someOf(uncreated)}) have no PVC, which could hold data: \`${pvcs}\`. ` +
-        `Then initialize one pod only, if this is a new installation: \`${run(first, 'init')}\`.`,
-    ];
-  }
-  if (unsealed === undefined) return advice;
-  const host = [unsealed, snapshot.pods.get(unsealed)?.subdomain].filter(Boolean).join('.');
-  const address = `${discovered.isTls ? 'https' : 'http'}://${host}:${discovered.port}`;
+  const unseal = sealed.slice(0, 1).map((pod) => {
+    const command = { kind: 'UnsealVault', ...cliIn(pod, inspection) } as const;
+    return text`${step(command, { lead: 'Unseal each sealed pod:', form: 'bare', tail: '' })}`;
+  });
+  const start = empty
+    .slice(0, 1)
+    .flatMap((pod) => initAdvice(pod, empty, inspection) ?? joinAdvice(pod, inspection) ?? []);
   return [
-    ...advice,
-    `Join each pod that is not initialized, unless it has retry_join: \`${run(first, 'raft', 'join', address)}\`. ` +
-      `Then unseal it with the keys of ${unsealed}: \`${run(first, 'unseal')}\`.`,
+    ...unseal.map((message) => found('Access', 'VaultSealed', message, ...sealed)),
+    ...start.map((message) => found('Access', 'VaultUninitialized', message, ...empty)),
   ];
 }
 
-/** What a direct query can say about a member whose ID and address name no pod, and as which no pod responds. */
-export function unknownPodAdvice({ id, address }: Member, { discovered, context }: Inspection): string {
-  const state = `No pod responds as this member, and its address ${address} does not name one.`;
-  const candidates = podsWithoutLiveMember(context);
-  const { leader } = context.state;
-  if (!leader || candidates.length > 0) return `${state} It may belong to ${someOf(candidates)}, so do not remove it.`;
-  const run = (command: string) => withToken(command, leader.pod, discovered.group[0]);
-  return (
-    `${state} Every pod runs another member. To see its last contact, pipe the token of an administrator into ` +
-    `\`${run('operator raft autopilot state')}\`. If it is permanently gone, pipe the token into ` +
-    `\`${run(`operator raft remove-peer ${id}`)}\`.`
+/** A pod that did not respond may hold the data, and initializing another would start a second cluster. */
+function initAdvice(pod: string, empty: readonly string[], inspection: Inspection): Message | undefined {
+  const { discovered, snapshot, context } = inspection;
+  const [{ set }] = discovered.group;
+  const pods = desiredPodsOf(set);
+  const uncreated = pods.filter((each) => !snapshot.pods.has(each));
+  if (empty.length + uncreated.length !== pods.length || context.raft.newest.size !== empty.length) return undefined;
+  const init = { kind: 'InitializeVault', ...cliIn(pod, inspection) } as const;
+  if (uncreated.length === 0)
+    return text`${step(init, { condition: 'If this is a new installation', lead: 'initialize one pod only:', form: 'bare', tail: '' })}`;
+  // Under OrderedReady, the other pods wait for this one, also if it has lost its volume.
+  return sentences(
+    step(
+      { kind: 'ListPvcs', namespace: set.namespace },
+      {
+        lead: `Check that the pods that are not created yet (${someOf(uncreated)}) have no PVC, which could hold data:`,
+      },
+    ),
+    step(init, { lead: 'Then initialize one pod only, if this is a new installation:', isSequel: true }),
   );
 }
 
-/** Runs the store's CLI in a pod, with a token from standard input. */
-function withToken(command: string, pod: string, { set, type, container }: Workload): string {
-  const variable = tokenVariableOf(type);
-  const script = `read -r ${variable}; export ${variable}; ${servers[type].program} ${command}`;
-  return sh`kubectl exec -i -n ${set.namespace} ${pod} -c ${container.name} -- sh -c ${script}`;
+function joinAdvice(pod: string, inspection: Inspection): Message | undefined {
+  const { discovered, snapshot } = inspection;
+  const [unsealed] = podsWhere(inspection, isUnsealed);
+  if (unsealed === undefined) return undefined;
+  const host = [unsealed, snapshot.pods.get(unsealed)?.subdomain].filter(Boolean).join('.');
+  const address = `${discovered.isTls ? 'https' : 'http'}://${host}:${discovered.port}`;
+  const cli = cliIn(pod, inspection);
+  return sentences(
+    step(
+      { kind: 'JoinVault', ...cli, address },
+      { lead: 'Join each pod that is not initialized, unless it has retry_join:' },
+    ),
+    step({ kind: 'UnsealVault', ...cli }, { lead: `Then unseal it with the keys of ${unsealed}:`, isSequel: true }),
+  );
 }
 
-function tokenVariableOf(type: Workload['type']): string {
-  return `${servers[type].program.toUpperCase()}_TOKEN`;
+/** What a direct query can say about a member whose ID and address name no pod, and as which no pod responds. */
+export function unknownPodFinding({ id, address }: Member, name: string, inspection: Inspection): Finding {
+  const state = text`No pod responds as this member, and its address ${evidence('the store', address)} does not name one.`;
+  const candidates = podsWithoutLiveMember(inspection.context);
+  const { leader } = inspection.context.state;
+  const finding = (advice: Message) => found('Pod', 'IdentityAmbiguous', sentences(state, advice), name);
+  if (!leader || candidates.length > 0)
+    return orNoStep(
+      finding(`It may belong to ${someOf(candidates)}, so do not remove it.`),
+      'A member can be assessed only once every pod responds.',
+    );
+  const cli = cliIn(leader.pod, inspection);
+  return finding(
+    sentences(
+      'Every pod runs another member.',
+      step(
+        { kind: 'ShowAutopilotState', ...cli },
+        { lead: 'To see its last contact, pipe the token of an administrator into' },
+      ),
+      step(
+        { kind: 'RemoveVaultPeer', ...cli, member: id },
+        { condition: 'If it is permanently gone', lead: 'pipe the token into' },
+      ),
+    ),
+  );
+}
+
+function cliIn(pod: string, { discovered }: Inspection): VaultCli {
+  const [{ set, type, container }] = discovered.group;
+  return { namespace: set.namespace, pod, container: container.name, program: servers[type].program };
 }
 
 function isUnsealed(result: ReadResult): boolean {

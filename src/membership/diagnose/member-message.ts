@@ -1,4 +1,4 @@
-import { sentences } from '../../api/advice/text.ts';
+import { detail, sentences, text } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import { describeVerdict } from '../assess/member-assessment.ts';
@@ -13,5 +13,15 @@ export function memberMessage(assessment: Assessment, cluster: ClusterAssessment
   // Keep the `Settling` message constant, so that events count it as a repeat. `removableAt` has the time.
   const message = reason === 'Settling' ? refusal.message : describeVerdict(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, cluster.context) : undefined;
-  return sentences(message, why && `The member ${why}.`, memberAdvice(assessment, cluster));
+  const isInRange = (reason === 'InRange' || reason === 'MayHaveLostDisk') && target.decommission !== 'open';
+  return sentences(
+    isInRange ? asDetail(message) : message,
+    why && asDetail(text`The member ${why}.`),
+    memberAdvice(assessment, cluster),
+  );
+}
+
+/** The table of members shows that a pod is desired, and that it is down. */
+function asDetail(words: Draft): Draft {
+  return typeof words === 'string' ? text`${detail(words)}` : words;
 }

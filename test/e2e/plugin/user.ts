@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import type { Report } from '../../../src/cli/report/report.ts';
+import type { ReportData } from '../../../src/cli/report/data.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
@@ -98,10 +98,10 @@ export class User {
     return last;
   }
 
-  async report(args: string, summary: string): Promise<Report> {
+  async report(args: string, summary: string): Promise<ReportData> {
     return JSON.parse(
       (await this.until(`kubectl raft status ${args} -o json`, `"summary": "${summary}`)).stdout,
-    ) as Report;
+    ) as ReportData;
   }
 
   /** Waits until the StatefulSet has exactly this many pods, all of them Ready. */

@@ -10,7 +10,10 @@ interface OfStatefulSet {
 /** Steps after a command of the plugin was mistyped or has failed. No status holds them. */
 export const usageCommands = {
   ListReasons: local<object>('Reads', (_, { raft }) => raft`explain`),
-  FindStores: local<object>('Reads', (_, { raft }) => raft`scan -A`),
+  FindStores: local<{ readonly namespace?: string | undefined }>(
+    'Reads',
+    ({ namespace }, { raft }) => raft`scan ${namespace === undefined ? ['-A'] : ['-n', namespace]}`,
+  ),
   ListKubeconfigEntries: local<{ readonly entry: 'context' | 'cluster' | 'user' }>(
     'Reads',
     ({ entry }, { config }) => config`get-${entry}s`,
