@@ -12,6 +12,7 @@ import {
 } from './sections.ts';
 import { html } from './html.ts';
 import { layout } from './layout.ts';
+import { leadOf } from './lead.ts';
 import { badge, healthOf } from './health.ts';
 import { formatDuration } from './time.ts';
 import type { Source } from './source.ts';
@@ -23,6 +24,7 @@ export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads
   const health = healthOf(cluster);
   const now = source.now();
   const status = 'invalid' in cluster.status ? {} : cluster.status;
+  const lead = leadOf(health, status, metadata);
   const delay = 'invalid' in spec ? undefined : parseDuration(spec.removal.delay);
   const content = html`
     <div class="title">
@@ -30,9 +32,9 @@ export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads
       ${badge(health)}
     </div>
     <p class="settings">${settings(cluster)}</p>
-    ${summary(health, status, metadata)} ${removalInFlight(status)}
-    ${memberList({ status, health, delay, podState: (pod) => source.podState(cluster, pod), now })}
-    ${absentees(status, health)} ${statefulSets(status)} ${removals(status, now)} ${leftovers(status, now)}
+    ${summary(lead, health, status)} ${removalInFlight(status)}
+    ${memberList({ status, lead, delay, podState: (pod) => source.podState(cluster, pod), now })}
+    ${absentees(status, lead)} ${statefulSets(status)} ${removals(status, now)} ${leftovers(status, now)}
     ${conditionList(status, health, now)}
   `;
   return layout({ title: `${namespace}/${name}`, content, path: `/${namespace}/${name}`, reloads }, source).text;

@@ -3,12 +3,12 @@ import { describeTolerances } from '../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 import { reasonTexts } from '../api/reasons.ts';
 import type { Reason } from '../api/reasons.ts';
-import { sh } from '../api/shell.ts';
 import { labelOf } from '../api/text.ts';
 import { classesOf, describeQuorum } from './health.ts';
 import type { Health } from './health.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
+import type { Lead } from './lead.ts';
 import { linked } from './manual-links.ts';
 import {
   describeMemberState,
@@ -22,55 +22,25 @@ import {
 import type { Member, PodState } from './source.ts';
 import { ago, between, since } from './time.ts';
 
-/** The top of a cluster page: what to do, then the state and its cause, then the quorum. */
-export function summary(
-  health: Health,
-  status: RaftClusterStatus,
-  { name, namespace }: { readonly name: string; readonly namespace: string },
-): Content {
-  const { reason, message } = health;
-  // The table of reasons also serves the manual, where a command can only have a placeholder.
-  const remedies = remediesFor(health, status).map((remedy) =>
-    remedy.replace(/\bNAME\b/, () => sh`${name} -n ${namespace}`),
-  );
-  const isHealthy = reason === 'Healthy';
+/** The top of a cluster page: the state and its cause, what to do, then the quorum. */
+export function summary({ states, action, later }: Lead, health: Health, status: RaftClusterStatus): Content {
   const quorum = describeQuorum(status, health);
   const tolerances = describeTolerances(status);
   return [
-    (remedies.length > 0 || !isHealthy) &&
+    states.length > 0 &&
       html`<div class="lead ${classesOf(health)}">
-        ${remedies.map((remedy, index) => html`<p class="remedy">${index === 0 && html`<b>What to do:</b> `}${linked(remedy)}</p>`)}
-        ${!isHealthy && html`<p>${reason !== undefined && html`<b>${reasonName(reason)}.</b> `}${linked(message)}</p>`}
+        ${states.map(({ cause, text }) => html`<p>${cause !== undefined && html`<b>${causeName(cause)}.</b> `}${linked(text)}</p>`)}
+        ${action !== undefined && html`<p class="remedy"><b>What to do:</b> ${linked(action)}</p>`}
+        ${later !== undefined && html`<p>${linked(later)}</p>`}
       </div>`,
     quorum !== undefined && html`<p class="quorum">${quorum}</p>`,
     tolerances !== undefined && html`<p class="quorum">${tolerances}.</p>`,
   ];
 }
 
-/** Whether the summary already shows `message`, so that the sections below it can leave it out. */
-function isInSummary(message: string, health: Health): boolean {
-  return health.reason !== 'Healthy' && health.message.includes(message);
-}
-
-/** Conditions that require action while they are True. */
-const actionConditions: ReadonlySet<string> = new Set(['Stalled', 'RemovalBlocked', 'SizeContested']);
-
-/** The distinct remedies, the cluster's before its members'. */
-function remediesFor({ kind, reason }: Health, { conditions = [], members = [] }: RaftClusterStatus): string[] {
-  // The rest of a suspended cluster's status is out of date.
-  const others = kind === 'suspended' ? [] : [...conditions.filter(needsAction), ...members].map((each) => each.reason);
-  // The reasons of the dead members themselves say more than DeadVoterPending does.
-  const own: Reason[] = reason === undefined || reason === 'DeadVoterPending' ? [] : [reason];
-  return [...new Set([...own, ...others].map((each) => reasonTexts[each].remedy))].filter((remedy) => remedy !== '');
-}
-
-function needsAction({ type, status }: { readonly type: string; readonly status: string }): boolean {
-  return status === 'True' && actionConditions.has(type);
-}
-
 interface MemberListOptions {
   readonly status: RaftClusterStatus;
-  readonly health: Health;
+  readonly lead: Lead;
   /** `spec.removal.delay` in milliseconds; undefined if the spec is invalid. */
   readonly delay: number | undefined;
   readonly podState: (name: string) => PodState;
@@ -79,7 +49,8 @@ interface MemberListOptions {
 
 /** One row per member, unhealthy ones first. Members with the same message share a card, which shows it once. */
 export function memberList(options: MemberListOptions): Content {
-  const { status, health } = options;
+  const { status, lead } = options;
+  const isInLead = ({ id, name }: Member): boolean => lead.subjects.includes(name || id);
   const order = Object.keys(memberStates);
   const rank = (member: Member): number => order.indexOf(memberStateOf(member, status));
   const members = (status.members ?? []).toSorted((a, b) => rank(a) - rank(b) || ordinalOf(a) - ordinalOf(b));
@@ -87,7 +58,7 @@ export function memberList(options: MemberListOptions): Content {
     ([message, group]) =>
       html`<li class="${group[0] && memberStateOf(group[0], status)}">
         ${group.map((member) => memberRow(member, options))}
-        ${!isInSummary(message, health) && html`<p class="why">${linked(message)}</p>`}
+        ${!group.some(isInLead) && html`<p class="why">${linked(message)}</p>`}
       </li>`,
   );
   return (
@@ -209,7 +180,7 @@ function removalRow({ member, result, startedAt, finishedAt, answer: response, e
 }
 
 /** Running pods that are not members, with the reason. */
-export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: Health): Content {
+export function absentees({ absentees: pods = [] }: RaftClusterStatus, lead: Lead): Content {
   return (
     pods.length > 0 &&
     html`<h2>Pods that are not members</h2>
@@ -218,7 +189,7 @@ export function absentees({ absentees: pods = [] }: RaftClusterStatus, health: H
           ({ pod, why, message }) =>
             html`<div>
               <dt>${pod}: ${why}</dt>
-              ${!isInSummary(message, health) && html`<dd>${linked(message)}</dd>`}
+              ${!lead.subjects.includes(pod) && html`<dd>${linked(message)}</dd>`}
             </div>`,
         )}
       </dl>`
@@ -250,16 +221,22 @@ export function leftovers({ leftovers: cleaned = [], decommissioned = [] }: Raft
 }
 
 /** Reasons whose messages only repeat the quorum line, the members and the StatefulSet table. */
-const routine: readonly Reason[] = ['Healthy', 'InSync', 'ScaleDownPossible', 'NoMargin', 'NotBlocked', 'SizeReached'];
+const routine: readonly Reason[] = [
+  'Healthy',
+  'InSync',
+  'DeadVoterPending',
+  'ScaleDownPossible',
+  'NoMargin',
+  'NotBlocked',
+  'SizeReached',
+];
 
 /** The conditions, as kubectl and GitOps tools read them. A message is shown only for a reason not yet explained. */
 export function conditionList(status: RaftClusterStatus, health: Health, now: number): Content {
   const { conditions = [], members = [] } = status;
   const explained = new Set([...routine, health.reason, ...members.map(({ reason }) => reason)]);
   const isNew = (condition: Condition): boolean =>
-    !explained.has(condition.reason) &&
-    conditions.find(({ reason }) => reason === condition.reason) === condition &&
-    !members.some(({ message }) => condition.message.includes(message));
+    !explained.has(condition.reason) && conditions.find(({ reason }) => reason === condition.reason) === condition;
   return (
     conditions.length > 0 &&
     html`<h2>Conditions</h2>
@@ -279,4 +256,12 @@ export function conditionList(status: RaftClusterStatus, health: Health, now: nu
 /** A reason, with its meaning from docs/reference/reasons.md as a tooltip. */
 function reasonName(reason: Reason): Html {
   return html`<abbr title="${reasonTexts[reason].meaning}">${reason}</abbr>`;
+}
+
+function causeName(cause: string): Content {
+  return isReason(cause) ? reasonName(cause) : cause;
+}
+
+function isReason(cause: string): cause is Reason {
+  return Object.hasOwn(reasonTexts, cause);
 }

@@ -58,6 +58,8 @@ function mapTexts(
     member: limits.memberId,
     leader: limits.memberId,
     message: limits.text,
+    text: limits.text,
+    lead: limits.text,
     answer: limits.text,
     evidence: limits.text,
     why: 64,
@@ -83,6 +85,7 @@ function mapTexts(
     removals: mapRows(status.removals),
     leftovers: mapRows(status.leftovers),
     conditions: mapRows(status.conditions),
+    findings: status.findings?.map((each) => ({ ...each, state: mapRows(each.state), steps: mapRows(each.steps) })),
     ...(status.removal && { removal: mapRow(status.removal) }),
   });
 }

@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, test } from '@jest/globals';
 
 import type { DecodedRaftCluster } from '../../src/api/decode.ts';
-import { reasonTexts } from '../../src/api/reasons.ts';
 import type { Source } from '../../src/page/source.ts';
 import { isOwnHost, statusPage } from '../../src/page/status-page.ts';
 import { gallery, shownAt, sourceOf } from './gallery.ts';
@@ -107,30 +106,29 @@ describe('the page of a RaftCluster', () => {
     expect(render('/arc/healthy').text).toContain('class="badge ready"');
   });
 
-  test('shows no message and no remedy twice', () => {
+  test('shows no message twice', () => {
     for (const [name, { status }] of states) {
       if ('invalid' in status || name === 'malicious') continue;
       const { members = [], conditions = [], absentees = [] } = status;
       const messages = [...members, ...conditions, ...absentees].map(({ message }) => message);
-      const remedies = Object.values(reasonTexts).map(({ remedy }) => remedy);
       const blocks = render(`/arc/${name}`)
         .text.split(/<\/(?:p|dd)>/)
         .map(words);
       const isRepeated = (text: string) => blocks.filter((block) => block.trim().endsWith(text)).length > 1;
-      expect([name, [...messages, ...remedies].filter((text) => text !== '' && isRepeated(text))]).toEqual([name, []]);
+      expect([name, messages.filter((text) => text !== '' && isRepeated(text))]).toEqual([name, []]);
     }
   });
 
   test.each([
-    ['quorum-lost', 'QuorumLost', 'QuorumLost'],
-    ['blocked', 'ObserveOnly', 'DeadVoterPending'],
-    ['unauthorized', 'AdminUnauthorized', 'AdminUnauthorized'],
-  ] as const)('puts the remedy before the state when it is %s', (name, cause, reason) => {
-    expect(page(name)).toContain(`What to do: ${reasonTexts[cause].remedy} ${reason} . `);
+    ['quorum-lost', 'QuorumLost', 'kubectl scale statefulset/arc -n arc --replicas=3'],
+    ['blocked', 'ObserveOnly', 'Automatic'],
+    ['unauthorized', 'AdminUnauthorized', 'kubectl raft reconcile unauthorized -n arc'],
+    ['suspended', 'Suspended', 'kubectl raft resume suspended -n arc'],
+  ])('gives the cause and then the next step when it is %s', (name, cause, step) => {
+    const [, lead = ''] = /class="lead [^>]*>(.*?)<\/div>/s.exec(render(`/arc/${name}`).text) ?? [];
+    const [before, after] = words(lead).split('What to do:');
+    expect([before, after]).toEqual([expect.stringContaining(cause), expect.stringContaining(step)]);
   });
-
-  test('names the RaftCluster in the command of a remedy', () =>
-    expect(page('suspended')).toContain('What to do: Run kubectl raft resume suspended -n arc, or set'));
 
   test.each(['healthy', 'settling', 'removing'])('suggests nothing when it is %s', (name) => {
     expect(page(name)).not.toContain('What to do');
