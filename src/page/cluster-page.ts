@@ -33,7 +33,7 @@ export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads
     </div>
     <p class="settings">${settings(cluster)}</p>
     ${summary(lead, health, status)} ${removalInFlight(status)}
-    ${memberList({ status, lead, delay, podState: (pod) => source.podState(cluster, pod), now })}
+    ${memberList({ status, health, lead, delay, podState: (pod) => source.podState(cluster, pod), now })}
     ${absentees(status, lead)} ${statefulSets(status)} ${removals(status, now)} ${leftovers(status, now)}
     ${conditionList(status, health, now)}
   `;

@@ -40,6 +40,7 @@ export function summary({ states, action, later }: Lead, health: Health, status:
 
 interface MemberListOptions {
   readonly status: RaftClusterStatus;
+  readonly health: Health;
   readonly lead: Lead;
   /** `spec.removal.delay` in milliseconds; undefined if the spec is invalid. */
   readonly delay: number | undefined;
@@ -49,8 +50,10 @@ interface MemberListOptions {
 
 /** One row per member, unhealthy ones first. Members with the same message share a card, which shows it once. */
 export function memberList(options: MemberListOptions): Content {
-  const { status, lead } = options;
-  const isInLead = ({ id, name }: Member): boolean => lead.subjects.includes(name || id);
+  const { status, health, lead } = options;
+  // A member that has the reason of the whole cluster has its message too.
+  const isInLead = ({ id, name, reason }: Member): boolean =>
+    lead.subjects.includes(name || id) || (reason === health.reason && lead.subjects.length === 0);
   const order = Object.keys(memberStates);
   const rank = (member: Member): number => order.indexOf(memberStateOf(member, status));
   const members = (status.members ?? []).toSorted((a, b) => rank(a) - rank(b) || ordinalOf(a) - ordinalOf(b));

@@ -57,7 +57,7 @@ describe('the page of a RaftCluster', () => {
       for (const { id, verdict, reason, message } of status.members ?? []) {
         expect(text).toContain(` ${id} `);
         expect(text).toContain(verdict === reason ? ` ${reason} ` : `${verdict}: ${reason} `);
-        expect(text).toContain(message);
+        expect(text.replace('What to do: ', '')).toContain(message);
       }
       for (const { type, status: is, reason } of status.conditions ?? []) {
         expect(text).toMatch(new RegExp(`${type}: ${is} for [0-9dhms ]+${reason} `));
@@ -82,7 +82,7 @@ describe('the page of a RaftCluster', () => {
     ['removing', /✕ Not ready .*In flight: removal of arc-3, attempt 1, by .*arc-3 pod gone being removed/],
     ['removed', /Recent removals arc-3 ✓ Removed .*arc-4 ✓ Removed/],
     ['quorum-lost', /✕ Not ready .*QuorumLost \. .*kubectl scale /],
-    ['blocked', /Observe mode.*DeadVoterPending \. .*arc-3 pod gone blocked Blocked: ObserveOnly/],
+    ['blocked', /Observe mode.*ObserveOnly \. .*arc-3 pod gone blocked Blocked: ObserveOnly/],
     ['suspended', /‖ Suspended .*showing the last known state/],
     ['split-brain', /SplitBrain \. More than one node .*arc-4 .*blocked.*Pods that are not members arc-0: Joining/],
     ['unauthorized', /\? Unknown .*AdminUnauthorized \. .*liveness unknown/],
