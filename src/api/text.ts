@@ -43,3 +43,8 @@ export function tokenExpiryNoteIn(message: string): string | undefined {
   const index = message.indexOf(start);
   return index === -1 ? undefined : message.slice(index);
 }
+
+/** A sentence that names some things. Undefined if there are none. */
+export function listed(what: string, names: readonly string[]): string | undefined {
+  return names.length > 0 ? `${what}: ${someOf(names)}.` : undefined;
+}

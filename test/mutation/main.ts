@@ -9,8 +9,13 @@ import { instrumented } from './instrumented.ts';
 import { describeMutation, mutationsIn } from './mutations.ts';
 import type { Comparison, Mutation } from './mutations.ts';
 
-const sources = ['src/membership/plan/disruption/**/*.ts', 'src/membership/assess/seeds.ts'];
-const tests = 'test/membership/plan/disruption/**/*.test.ts';
+const sources = [
+  'src/membership/plan/disruption/**/*.ts',
+  'src/membership/diagnose/{guard/*,advice/guard,stop-verdict}.ts',
+  'src/membership/assess/seeds.ts',
+  'src/membership/views/presumed-storage.ts',
+];
+const tests = ['test/membership/plan/disruption/**/*.test.ts', 'test/membership/diagnose/stop-verdict.test.ts'];
 
 interface Mutant {
   readonly description: string;

@@ -50,6 +50,11 @@ export function findingOf(about: Pick<Finding, 'source' | 'cause' | 'subjects'>,
     if (typeof part === 'object' && part.part === 'step') {
       if (part.isWithoutPlugin !== true) steps.push(part);
     } else if (!last) state.push(part);
+    else if (typeof part === 'object' && part.part === 'detail') {
+      // A detail is never a warning about the step before it.
+      state.push(part, ' ');
+      steps[steps.length - 1] = { ...last, tail: last.tail?.trimEnd() };
+    }
     // What follows a step may be a warning about it.
     else steps[steps.length - 1] = { ...last, tail: `${last.tail ?? '.'}${render(part)}` };
   }

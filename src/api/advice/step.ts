@@ -31,11 +31,9 @@ export function step(command: OtherCommand, wording: Wording, risk = leastRiskOf
   return { part: 'step', command, risk, ...wording };
 }
 
-declare const judged: unique symbol;
-
-/** What the stop rule says about stopping some pods. Only `diagnose/stop-verdict.ts` makes one. */
-export interface StopVerdict {
-  readonly [judged]: true;
+/** What the stop rule says about stopping some pods. Only `diagnose/stop-verdict.ts` makes one, and a copy is not one. */
+export declare class StopVerdict {
+  private readonly judged: true;
   /** What is lost, as sentences. Undefined if the rule holds no pod for its data. */
   readonly loss: string | undefined;
 }

@@ -103,7 +103,7 @@ async function planAndRun(
   report.plan = order.map((step) => ({ ...step, outdated: isOutdated(step.pod, poll.snapshot) }));
   for (const note of requested.notes) warn(note);
   if (!output && order.length > 0) terminal.print(planTable(report.plan));
-  if (next.kind === 'refused') throw refusalFor(next.message, plan);
+  if (next.kind === 'refused') throw refusalFor(next, plan, poll.cluster);
   for (const each of warnings) warn(each);
   for (const each of streamWarnings(selection.selected, poll.cluster.context)) warn(each);
   const hooks = hookWarnings(selection.pods, inspection.discovered.group);

@@ -1,5 +1,6 @@
 import { projectPod } from '../../controller/cache/projections.ts';
 import type { CachedPod, CachedSet } from '../../controller/cache/projections.ts';
+import { isDataOnPvc } from '../../controller/observe/data-location.ts';
 import { hasNeverRun } from '../../controller/observe/pod-storage.ts';
 import { field } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
@@ -29,7 +30,7 @@ export async function listPods(api: Api, namespace: string): Promise<Snapshot['p
     objects.map((object) => [
       object.metadata.name,
       {
-        ...projectPod(object),
+        ...projectPod(object, isDataOnPvc),
         spec: field(object, 'spec'),
         status: field(object, 'status'),
         phase: phaseOf(object),

@@ -114,7 +114,7 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
 
 function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext): Objection | undefined {
   const hold = replacementHold({ set, pod }, rolling);
-  if (hold?.failingPod === undefined) return hold && unsafe(hold.message);
+  if (hold?.failingPod === undefined) return hold && unsafe(explain(hold.message, rolling));
   return unsafe(`Pod ${hold.failingPod} ${symptomOf(hold.failingPod, rolling)}. Repair or replace that pod first.`);
 }
 

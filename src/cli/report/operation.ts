@@ -55,7 +55,9 @@ export function guardProblem({ reason, message }: Condition, cluster: StoredStat
 export function guardFinding({ state, problem, waiting }: Guard): ReportFinding | undefined {
   if (problem === undefined) return undefined;
   const finding = findingOf({ source: 'DisruptionGuard', cause: state, subjects: [] }, problem);
-  const steps = finding.steps.filter(({ command }) => !['LiftGuard'].includes(command.kind) || waiting !== undefined);
+  const steps = finding.steps.filter(
+    ({ command }) => !['LiftGuard', 'LiftGuardByHand'].includes(command.kind) || waiting !== undefined,
+  );
   return { ...finding, steps, label: [...(waiting ?? []), state].join(' ') };
 }
 

@@ -1,7 +1,10 @@
 import { someOf } from '../../api/text.ts';
+import type { ClusterAssessment } from '../../membership/assess/assess.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import { nonMemberPods, nonVoterPods } from '../../membership/plan/disruption/restart/request.ts';
 import { planRestart, podsToRepair } from '../../membership/plan/disruption/restart/restart.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
+import type { Hold } from '../../membership/plan/disruption/rollout/hold.ts';
 import type { Moment } from '../../membership/model/observation.ts';
 import { Refusal } from '../io/outcome.ts';
 import { seedAdvice } from './rejoin.ts';
@@ -30,9 +33,14 @@ export function prepareRestart(requested: Selection, poll: Poll, acceptsLosses: 
 }
 
 /** Names the flag if that would lift the refusal. */
-export function refusalFor(message: string, { losses }: RestartPlan): Refusal {
-  if (!losses.includes(message)) return new Refusal(message);
-  return new Refusal(`${losses.join(' ')} To restart anyway and lose data, pass --accept-data-loss.`);
+export function refusalFor(
+  { message, isAcceptable }: Pick<Hold, 'message' | 'isAcceptable'>,
+  { losses }: RestartPlan,
+  cluster: ClusterAssessment,
+): Refusal {
+  if (isAcceptable !== true) return new Refusal(explain(message, cluster));
+  const lost = losses.map((loss) => loss.message).join(' ');
+  return new Refusal(`${lost} To restart anyway and lose data, pass --accept-data-loss.`);
 }
 
 /** What a finished restart has verified. */
@@ -57,7 +65,7 @@ function warningsOf(selection: Selection): readonly string[] {
     isRepair === true &&
       `A rolling update has no verified quorum, so only its stopped pods are replaced: ${someOf(scope)}.`,
     outside.length > 0 && `Warning: not a member, and only required to be Ready after the restart: ${someOf(outside)}.`,
-    ...acceptedLosses.map((loss) => `Warning: --accept-data-loss accepts this loss. ${loss}`),
+    ...acceptedLosses.map((loss) => `Warning: --accept-data-loss accepts this loss. ${loss.message}`),
   ].filter((warning) => warning !== false);
 }
 

@@ -130,7 +130,7 @@ export class Restarter {
     this.#lost = lostMember(poll.cluster, selection);
     if (next.kind === 'done') return 'done';
     if ('message' in next) {
-      if (next.kind === 'refused') throw refusalFor(next.message, checked);
+      if (next.kind === 'refused') throw refusalFor(next, checked, poll.cluster);
       if (this.#lost) return { wait: this.#lost.message };
       const cause = next.pod && whyAwaited(next.pod, poll, this.#waited >= Math.min(usualWait, timeout));
       return { wait: sentences(stalledChange(poll) ?? explain(next.message, poll.cluster), cause) };

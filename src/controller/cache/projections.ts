@@ -102,7 +102,10 @@ function bypassRequestIn(object: k8s.StatefulSet | k8s.PodTemplate | undefined):
 }
 
 /** Without `isDataOnPvc`, every `emptyDir` is taken to hold data. */
-export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec | undefined) => boolean): CachedPod {
+export function projectPod(
+  object: k8s.Pod,
+  isDataOnPvc?: (podSpec: k8s.PodSpec | undefined) => boolean | undefined,
+): CachedPod {
   const {
     name,
     namespace = '',
@@ -121,6 +124,8 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
   const startedAt = latestStart(field(object, 'status'));
   const startingSince = startingSinceOf(field(object, 'status'), startedAt);
   const subdomain = field(field(object, 'spec'), 'subdomain');
+  const pvcVolumes = intern(pvcVolumesOf(field(object, 'spec')).join(','));
+  const isOnPvc = pvcVolumes === '' ? undefined : isDataOnPvc?.(field(object, 'spec'));
   return {
     name,
     namespace,
@@ -135,8 +140,9 @@ export function projectPod(object: k8s.Pod, isDataOnPvc?: (podSpec: k8s.PodSpec 
     node: sharedOr(field(field(object, 'spec'), 'nodeName'), undefined),
     zone: sharedOr(labels?.['topology.kubernetes.io/zone'], undefined),
     labels: packLabels(labels),
-    pvcVolumes: intern(pvcVolumesOf(field(object, 'spec')).join(',')),
-    ...(hasEmptyDir(field(object, 'spec')) && isDataOnPvc?.(field(object, 'spec')) !== true && { hasEmptyDir: true }),
+    pvcVolumes,
+    ...(hasEmptyDir(field(object, 'spec')) && isOnPvc !== true && { hasEmptyDir: true }),
+    ...(isOnPvc === false && { hasDataOutsidePvcs: true }),
     ready: isReady(field(object, 'status')),
     ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),

@@ -28,7 +28,7 @@ interface WatchOptions {
   readonly random: Random;
   readonly log: Log;
   readonly namespace: string | undefined;
-  readonly isDataOnPvc?: (podSpec: k8s.PodSpec | undefined) => boolean;
+  readonly isDataOnPvc?: (podSpec: k8s.PodSpec | undefined) => boolean | undefined;
 }
 
 /** Watches RaftClusters, StatefulSets and pods. */

@@ -37,11 +37,17 @@ export function locateData(type: StoreType): LocateData {
   };
 }
 
-/** Whether the pod is recognised as a store's, and has that store's data on PVCs. Pods are cached before their store is known. */
-export function isDataOnPvc(podSpec: k8s.PodSpec | undefined): boolean {
+/**
+ * Whether the pod has its store's data on PVCs. Undefined if its spec shows no store, or not where the data is. Pods are cached
+ * before their store is known.
+ */
+export function isDataOnPvc(podSpec: k8s.PodSpec | undefined): boolean | undefined {
   const containers = Container.allIn(podSpec);
-  const types = storeTypes.filter((type) => containers.some(servers[type].matches));
-  return types.length > 0 && types.every((type) => locateData(type)(podSpec)?.every((data) => isOnPvc(data, podSpec)));
+  const found = storeTypes
+    .filter((type) => containers.some(servers[type].matches))
+    .map((type) => locateData(type)(podSpec)?.every((data) => isOnPvc(data, podSpec)));
+  if (found.includes(false)) return false;
+  return found.length === 0 || found.includes(undefined) ? undefined : true;
 }
 
 /**

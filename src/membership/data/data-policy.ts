@@ -61,6 +61,8 @@ export interface DataPolicy {
 }
 
 export interface StopRisk {
+  /** Identifies a lasting risk, so that a user who accepts it accepts no other: its kind, and the groups that it concerns. */
+  readonly of?: readonly string[];
   readonly message: string;
   /** The symptoms that a user can do something about. */
   readonly remedy?: Explanation;

@@ -19,7 +19,9 @@ export const filesPolicy: DataPolicy = {
       (storage?.kind === 'volatile' && storage.keepsNoData === true) ||
       raft.views.some(({ view }) => view.keepsNoData?.has(id));
     if (!isVolatile || keepsNothing) return [];
-    return [{ message: 'The pod may hold the only copy of files that it has not published.', isLasting: true }];
+    return [
+      { of: ['files'], message: 'The pod may hold the only copy of files that it has not published.', isLasting: true },
+    ];
   },
   removalWarning: ({ id, name }, { raft }) =>
     raft.leader?.view.mayHoldUnpublished?.has(id) === true

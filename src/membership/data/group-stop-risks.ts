@@ -5,7 +5,7 @@ import type { PodFacts } from '../model/observation.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';
 import type { DataInputs, StopRisk } from './data-policy.ts';
 import { nounOf } from './evacuation-checks.ts';
-import { memoryRisks } from './memory-risk.ts';
+import { memoryRisks, riskTo } from './memory-risk.ts';
 import type { Holder } from './memory-risk.ts';
 
 /** Whatever has one replica is lost with the pod's memory, or with its data directory. A consumer may have fewer than its group. */
@@ -27,7 +27,9 @@ function directoryRisks(held: readonly ReplicaGroup[], { id, noun }: Holder): re
   const exposed = held.filter(({ copies }) => copies === undefined).toSorted((a, b) => a.replicas - b.replicas);
   const scarce = held.filter(({ copies }) => copies !== undefined && copies.filter((each) => each !== id).length < 2);
   const risk = (groups: readonly ReplicaGroup[], text: string, isLasting: boolean) =>
-    groups.length > 0 ? [{ message: `${text}: ${someOf(groups.map(({ name }) => name))}.`, isLasting }] : [];
+    groups.length > 0
+      ? [{ of: riskTo('directory', groups), message: `${text}: ${someOf(groups.map(({ name }) => name))}.`, isLasting }]
+      : [];
   return [
     ...risk(exposed, `An empty pod may not get back all of these ${noun}s, or their consumers`, true),
     ...risk(scarce, `Fewer than two other pods list a copy of these ${noun}s`, false),
@@ -47,8 +49,8 @@ function unlistedRisks(
   if (!isVolatile) return [];
   const holdings = holdingsOf(id, facts);
   if (holdings.kind !== 'known' || holdings.hidden.length > 0)
-    return [{ message, isLasting: placement.kind === 'known' }];
+    return [{ of: ['unlisted groups'], message, isLasting: placement.kind === 'known' }];
   if (holdings.groups.length === 0) return [];
   const consumers = `Pod ${pod} cannot list its consumers, and may hold the only copy of one.`;
-  return [{ message: consumers, isLasting: true, onlyIfOnceLive: true }];
+  return [{ of: ['unlisted consumers'], message: consumers, isLasting: true, onlyIfOnceLive: true }];
 }

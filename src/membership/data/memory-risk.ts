@@ -21,7 +21,7 @@ function erasedGroups(held: readonly ReplicaGroup[], { pod, id, noun }: Holder):
   const erased = held.filter(({ isInMemory, replicas }) => isInMemory === true && replicas === 1);
   if (erased.length === 0) return undefined;
   const harm = `A restart would erase ${noun}s whose only copy is in the memory of pod ${pod}: ${namesOf(erased)}.`;
-  return lasting(`${harm} Raise their replicas to 3 first.`, erased, id);
+  return { of: riskTo('groups', erased), ...lasting(`${harm} Raise their replicas to 3 first.`, erased, id) };
 }
 
 function resetConsumers(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
@@ -33,11 +33,8 @@ function resetConsumers(held: readonly ReplicaGroup[], { pod, id, noun }: Holder
   if (reset.length === 0) return undefined;
   const small = reset.map(({ group }) => group).filter(({ replicas }) => replicas === 1);
   const harm = `A restart would reset durable consumers whose only copy is in the memory of pod ${pod}: ${namesOf(reset)}.`;
-  return lasting(
-    `${harm} Raise their replicas${small.length > 0 ? `, and those of their ${noun}s,` : ''} first.`,
-    small,
-    id,
-  );
+  const message = `${harm} Raise their replicas${small.length > 0 ? `, and those of their ${noun}s,` : ''} first.`;
+  return { of: riskTo('consumers', reset), ...lasting(message, small, id) };
 }
 
 function droppedMessages(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
@@ -45,7 +42,7 @@ function droppedMessages(held: readonly ReplicaGroup[], { pod, id, noun }: Holde
   const [first] = dropping;
   if (!first) return undefined;
   const harm = `A restart would lose messages of ${noun}s with a consumer in the memory of pod ${pod}: ${namesOf(dropping)}.`;
-  return { message: `${harm} ${describeRemedy(first, id)}`, isLasting: true };
+  return { of: riskTo('messages', dropping), message: `${harm} ${describeRemedy(first, id)}`, isLasting: true };
 }
 
 /** The configuration shows more replicas before they have the data. */
@@ -70,6 +67,11 @@ function describeRemedy(group: ReplicaGroup, member: string): string {
   return [group.immovable?.remedy, move && `As ${move.user}, run \`${commandLine(move.command, plainShell)}\`.`]
     .filter(Boolean)
     .join(' ');
+}
+
+/** See `StopRisk.of`. */
+export function riskTo(kind: string, named: readonly { readonly name: string }[]): readonly string[] {
+  return [kind, ...named.map(({ name }) => name).toSorted()];
 }
 
 function namesOf(named: readonly { readonly name: string }[]): string {

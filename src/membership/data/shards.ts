@@ -29,7 +29,7 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
         : effect !== 'unknown' && mayMemberLeave(facts, settings);
     },
     stopRisks: (_, isVolatile) =>
-      isVolatile ? [{ message: 'The pod may hold the only copy of a shard.', isLasting: true }] : [],
+      isVolatile ? [{ of: ['shards'], message: 'The pod may hold the only copy of a shard.', isLasting: true }] : [],
     scaleDownRisk: (target, inputs) =>
       removalRisk(target, effectOf, inputs) ??
       unlessEmpty(`Stopping ${labelOf(target)} could make data unavailable.`, target, inputs),

@@ -7,10 +7,12 @@ import type { ConditionType } from '../../api/conditions.ts';
 import type { Absentee } from '../assess/absentees.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
+import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
 import { draftConditions } from './conditions/conditions.ts';
 import type { Reported, Results } from './conditions/results.ts';
 import { explain } from './explain.ts';
+import { diagnoseGuard } from './guard/guard.ts';
 import { memberMessage } from './member-message.ts';
 
 /** What a reconcile has to tell its users, before any of it is rendered. */
@@ -23,7 +25,8 @@ export interface Diagnosis {
 }
 
 /** Turns the facts and reasons of the layers below into findings and steps. */
-export function diagnose(results: Results): Diagnosis {
+export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: GuardReport }): Diagnosis {
+  const results = { ...planned, guard: diagnoseGuard(planned.guard.outcome, planned.context) };
   const conditions = new Map(
     draftConditions(results).map(([type, draft]) => [type, { ...draft, message: explain(draft.message, results) }]),
   );
@@ -32,19 +35,21 @@ export function diagnose(results: Results): Diagnosis {
     message: explain(memberMessage(member, results), results),
   }));
   const absentees = results.absentees.map((pod) => ({ ...pod, message: explain(pod.message, results) }));
-  const found = [...ofConditions(conditions), ...ofPods(absentees, results), ...ofMembers(members, results)];
+  const found = [
+    ...ofConditions(conditions),
+    ...ofPods(absentees, results),
+    ...ofMembers(members, results),
+    ...results.guard.findings,
+  ];
   return { conditions, members, absentees, findings: ranked(found) };
 }
 
-/** The other conditions only sum up the members and pods. */
+/** The guard has its own findings. The other conditions only sum up the members and pods. */
 function ofConditions(conditions: Diagnosis['conditions']): readonly Finding[] {
-  const [health, stalled, guard] = (['QuorumHealthy', 'Stalled', 'DisruptionGuarded'] as const).map((type) =>
-    conditions.get(type),
-  );
+  const [health, stalled] = (['QuorumHealthy', 'Stalled'] as const).map((type) => conditions.get(type));
   const needsAttention = [
     [health?.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', health?.status !== 'True' && health],
     [stalled?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', stalled],
-    ['DisruptionGuard', guard?.reason !== 'EvictionsAllowed' && guard],
   ] as const;
   return needsAttention.flatMap(([source, reported]) =>
     reported ? findingOf({ source, cause: reported.reason, subjects: [] }, reported.message) : [],

@@ -185,6 +185,8 @@ export interface PodFacts extends Placement {
   readonly pvcVolumes?: string;
   /** It has an `emptyDir` volume, and its store's data is not known to be on a PVC. Only for messages. */
   readonly hasEmptyDir?: boolean;
+  /** It has a PVC, but its spec puts its store's data elsewhere. Only for advice. */
+  readonly hasDataOutsidePvcs?: boolean;
   /** A Ready pod need not be a live voter. The disruption guard reads this, because Kubernetes counts by it. No removal does. */
   readonly ready?: boolean;
   /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */

@@ -3,11 +3,13 @@ import { formatTime } from '../../ports/wall-time.ts';
 import { deletionGuardAfter } from '../assess/deletion-guard.ts';
 import { knownSet, sizeOf, withRetention } from '../assess/min-safe-replicas.ts';
 import type { SetRow } from '../assess/min-safe-replicas.ts';
+import { diagnoseGuard } from '../diagnose/guard/guard.ts';
 import type { Budget } from '../model/budget.ts';
 import { wasSuspended } from '../model/stored-conditions.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { Context } from '../state/context.ts';
 import { withCondition } from './conditions.ts';
+import { storedFindings } from './findings.ts';
 import { handled, withoutLiveCounts } from './status.ts';
 
 /**
@@ -68,9 +70,11 @@ const suspended = {
  * would wait for it forever.
  */
 export function suspendedStatus(
-  { facts, settings, now }: Pick<Context, 'facts' | 'settings' | 'now'>,
-  guard: GuardReport<string>,
+  context: Pick<Context, 'facts' | 'settings' | 'now' | 'memory' | 'traits'>,
+  guard: GuardReport,
 ): RaftClusterStatus {
+  const { facts, settings, now } = context;
+  const { condition, findings } = diagnoseGuard(guard.outcome, context);
   const { generation } = facts.cluster;
   const { disruptionGuard: _, deletionGuard: _lists, findings: _findings, ...status } = facts.cluster.status;
   const deletionGuard = deletionGuardAfter({ facts, settings });
@@ -83,7 +87,7 @@ export function suspendedStatus(
     return { ...rest, ...sizeOf(set), minSafeReplicas: set.replicas };
   });
   const rows = wasSuspended(facts) ? status.statefulSets : statefulSets;
-  const conditions = withCondition(status.conditions ?? [], 'DisruptionGuarded', guard.finding, { facts, now });
+  const conditions = withCondition(status.conditions ?? [], 'DisruptionGuarded', condition, { facts, now });
   const resting = conditions.filter(({ type }) => type !== 'Reconciling');
   return {
     ...status,
@@ -91,6 +95,7 @@ export function suspendedStatus(
     conditions: withCondition(status.removal ? conditions : resting, 'Suspended', suspended, { facts, now }),
     ...(guard.status && { disruptionGuard: guard.status }),
     ...(deletionGuard && { deletionGuard }),
+    ...storedFindings(findings),
     ...(rows && { statefulSets: rows.map((row) => withRetention(row, knownSet({ set: row.name }, facts))) }),
   };
 }

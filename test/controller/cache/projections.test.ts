@@ -97,6 +97,16 @@ describe('beside a PVC, the emptyDir of a pod', () => {
     const spec = { volumes, containers: [{ name: 'db', image, command, volumeMounts }] };
     expect(projectPod({ ...pod('arc-3'), spec }, isDataOnPvc).hasEmptyDir).toBe(counts || undefined);
   });
+
+  test.each([
+    ['--data-dir=/data', undefined],
+    ['--config-file=/etc/etcd.yaml', undefined],
+    ['--data-dir=/var/run/db', true],
+    ['--data-dir=/var/lib/unmounted', true],
+  ])('does not decide whether the data of etcd %s is outside the PVC', (flag, isOutside) => {
+    const spec = { volumes, containers: [{ name: 'db', image: 'etcd', command: ['etcd', flag], volumeMounts }] };
+    expect(projectPod({ ...pod('arc-3'), spec }, isDataOnPvc).hasDataOutsidePvcs).toBe(isOutside);
+  });
 });
 
 test('ignores an owner that is not a controller or not a StatefulSet', () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import type { Cluster } from '../cluster.ts';
 import { conditionOf, listing, natsCluster } from '../replicated.ts';
+import { withoutPvc } from '../storage.ts';
 
 const absenteeIn = (world: Cluster) => world.reconcile().status.absentees?.[0];
 const removedItself = { kind: 'failed', failure: 'removed', message: 'JetStream is off' } as const;
@@ -42,8 +43,10 @@ describe('a pod whose member was removed', () => {
   });
 
   test('is not advised to restart without a warning if it has no PVC', () => {
-    const world = returned().set('arc', { claims: [] }).responds('arc-4', removedItself);
-    expect(absenteeIn(world)?.message).toContain('That erases its data');
+    const world = returned().responds('arc-4', removedItself);
+    world.storage.set('arc-4', withoutPvc);
+    world.environment = { ...world.environment, traits: { ...world.environment.traits, data: { kind: 'files' } } };
+    expect(absenteeIn(world)?.message).toMatch(/That may lose data\. .*it has no PVC/);
   });
 
   test('keeps its volume if it is still listed', () => {

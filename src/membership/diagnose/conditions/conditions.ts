@@ -23,7 +23,7 @@ export function draftConditions(results: Results): readonly (readonly [Condition
     RemovalBlocked: removalBlocked(results),
     Scaled: results.scaling?.finding,
     SizeContested: results.scaling?.contested,
-    DisruptionGuarded: guard.finding,
+    DisruptionGuarded: guard.condition,
     Reconciling: reconciling,
     Stalled: stalled,
     Suspended: undefined,

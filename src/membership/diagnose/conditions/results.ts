@@ -1,14 +1,14 @@
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { ConditionReport } from '../../model/records.ts';
-import type { GuardReport } from '../../plan/disruption/guard-state.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import type { Draft } from '../explain.ts';
+import type { GuardDiagnosis } from '../guard/guard.ts';
 
 /** The results of a reconcile, which the conditions summarise. */
 export interface Results extends ClusterAssessment {
   /** Undefined unless `spec.replicas` is set. */
   readonly scaling: ScalingPlan | undefined;
-  readonly guard: GuardReport;
+  readonly guard: GuardDiagnosis;
 }
 
 /** What one condition reports. */

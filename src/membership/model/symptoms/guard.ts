@@ -1,2 +1,17 @@
-/** Facts about the disruption guard for which a user may have a remedy. */
-export type GuardSymptom = { readonly kind: 'GuardLifted' };
+/** Facts that hold a guarded rollout or a restart, and for which a user may have a remedy. */
+export type GuardSymptom =
+  /** A pod that another waits for is not healthy, for no known cause. */
+  | { readonly kind: 'PodFailing'; readonly pod: string }
+  | { readonly kind: 'PodSealed'; readonly pod: string }
+  | { readonly kind: 'PodInSecondCluster'; readonly pod: string }
+  | { readonly kind: 'RecreateStrategy'; readonly statefulSet: string }
+  /** A live member fails its readiness probe. */
+  | { readonly kind: 'ProbeTooStrict'; readonly statefulSet: string }
+  /** A pod that no rollout will replace lacks a PVC. */
+  | { readonly kind: 'PodsPredatePvc'; readonly statefulSet: string }
+  | { readonly kind: 'RolloutInProgress'; readonly statefulSet: string }
+  | { readonly kind: 'FewerThanThreeVoters' }
+  | { readonly kind: 'LearnerTakesSpareVoter'; readonly member: string }
+  /** The plugin's own RaftCluster is made up, so these name the operator's. */
+  | { readonly kind: 'BudgetFrozen'; readonly raftCluster: string }
+  | { readonly kind: 'BudgetLags'; readonly raftCluster: string };

@@ -11,10 +11,8 @@ import { runningPod, votingSets } from './budget/guard-context.ts';
 import type { GuardContext } from './budget/guard-context.ts';
 import { isInKnownSet } from './budget/protected-pods.ts';
 import { charge } from './budget/reservation.ts';
-import { describeGuard } from './describe.ts';
 import { guardState, heldPods, statusOf } from './guard-state.ts';
 import type { Enabled, GuardReport } from './guard-state.ts';
-import { describeOverdue } from './rollout/describe-rollout.ts';
 import { planRollout } from './rollout/rollout.ts';
 import type { RolloutPlan } from './rollout/rollout.ts';
 
@@ -62,7 +60,7 @@ function contextOf(cluster: ClusterAssessment, { guard, budgets, isActive }: Ena
   return { ...base, desiredBudget, held };
 }
 
-function maintain(observed: GuardContext, state: Enabled, step: Action | undefined): GuardPlan {
+function maintain(observed: GuardContext, { budgets, conflict }: Enabled, step: Action | undefined): GuardPlan {
   const { guard, storedBudget, held, isActive, context } = observed;
   const { memory, now } = context;
   const rollout = guard.rollouts && isActive ? planRollout(observed) : undefined;
@@ -71,8 +69,7 @@ function maintain(observed: GuardContext, state: Enabled, step: Action | undefin
   const isPaused = now.monotonic < (memory.refusedBudget?.until ?? -Infinity);
   const refusedBudget = isPaused || writes.change || writes.update ? memory.refusedBudget : undefined;
   const report = (stored: Budget | undefined, failure?: string): GuardReport => ({
-    finding: describeGuard({ stored, safe: writes.safe, failure, rollout }, guarded, state),
-    stalled: rollout && describeOverdue(rollout),
+    outcome: { kind: 'maintained', guarded, budgets, conflict, stored, safe: writes.safe, failure, rollout },
     status: stored || held.length > 0 ? statusOf(stored, held, context, rollout) : undefined,
   });
   const current = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { limits } from '../../../../src/api/limits.ts';
-import { addVoters } from '../../../../src/membership/plan/disruption/describe.ts';
+import { addVoters } from '../../../../src/membership/diagnose/advice/guard.ts';
 import { cluster } from '../../cluster.ts';
 import { verifiedBy } from '../../proof.ts';
 import { all, Guarded, guarded } from './guarded.ts';
@@ -28,7 +28,7 @@ test('the status has no empty lists while nothing is rolled out', () => {
 test('advice that fills the message exactly is kept, and is dropped with one character more', () => {
   const lengthWith = (padding: number) => {
     const refusedBudget = { message: `Refused${'.'.repeat(padding)}`, until: Infinity };
-    return JSON.stringify(guarded().remember({ refusedBudget }).plan().finding?.message).length - 2;
+    return String(guarded().remember({ refusedBudget }).describe()?.message).length;
   };
   const room = limits.text - lengthWith(0);
   expect(lengthWith(room)).toBe(limits.text);

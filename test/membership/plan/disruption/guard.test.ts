@@ -67,7 +67,7 @@ test.each([
   ['loosened', 4],
 ])('a failed write is reported after its pause while the budget is still to be %s', (_, minAvailable) => {
   const guard = withMinAvailable(minAvailable).remember({ refusedBudget: { message: 'Refused.', until: 0 } });
-  expect(guard.plan().finding?.reason).toBe('BudgetUnavailable');
+  expect(guard.describe()?.reason).toBe('BudgetUnavailable');
 });
 
 test.each<[string, Change, number | undefined]>([

@@ -1,8 +1,11 @@
+import { render } from '../../../../src/api/advice/message.ts';
 import { assess } from '../../../../src/membership/assess/assess.ts';
+import { diagnoseGuard } from '../../../../src/membership/diagnose/guard/guard.ts';
 import type { Action } from '../../../../src/membership/model/action.ts';
 import type { Budget, KnownBudgets } from '../../../../src/membership/model/budget.ts';
 import type { ReadFailure } from '../../../../src/membership/model/evidence.ts';
 import type { PodFacts, SetFacts, StoreTraits } from '../../../../src/membership/model/observation.ts';
+import type { GuardReport } from '../../../../src/membership/plan/disruption/guard-state.ts';
 import { planGuard } from '../../../../src/membership/plan/disruption/guard.ts';
 import type { GuardPlan } from '../../../../src/membership/plan/disruption/guard.ts';
 import type { Memory } from '../../../../src/membership/state/memory.ts';
@@ -44,6 +47,12 @@ export class Guarded {
   /** The guard's part of a decision, which is not kept. */
   plan(step?: Action): GuardPlan {
     return planGuard(assess(this.publish().context()), step);
+  }
+
+  /** The condition for an outcome of `plan`. */
+  describe({ outcome }: GuardReport = this.plan()) {
+    const { condition } = diagnoseGuard(outcome, this.world.context());
+    return condition && { ...condition, message: render(condition.message) };
   }
 
   remember(memory: Partial<Memory>): this {

@@ -1,4 +1,6 @@
+import { render } from '../../../../src/api/advice/message.ts';
 import { assess } from '../../../../src/membership/assess/assess.ts';
+import { explain } from '../../../../src/membership/diagnose/explain.ts';
 import type { SetFacts } from '../../../../src/membership/model/observation.ts';
 import type { PodStorage } from '../../../../src/membership/model/storage.ts';
 import { planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';
@@ -33,8 +35,14 @@ export function request(world: Cluster, restart: Partial<Restart> = {}): Restart
   return { ...usual, now: world.now(), ...restart };
 }
 
-export function plan(world: Cluster, restart: Partial<Restart> = {}): RestartPlan {
-  return planRestart(assess(world.context()), request(world, restart));
+export function plan(world: Cluster, restart: Partial<Restart> = {}) {
+  return rendered(planRestart(assess(world.context()), request(world, restart)), world);
+}
+
+/** The plan with its message as a user reads it. */
+export function rendered({ next, ...rest }: RestartPlan, world: Cluster) {
+  if (!('message' in next)) return { ...rest, next };
+  return { ...rest, next: { ...next, message: render(explain(next.message, assess(world.context()))) } };
 }
 
 /** The first action within a minute, or else the last message. */

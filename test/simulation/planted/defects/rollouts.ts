@@ -233,7 +233,7 @@ const vetoDefects = [
     replace: 'false',
   }),
   defect('advises a futile bypass', 'Kubernetes would wait too', '59e', {
-    file: 'src/membership/plan/disruption/rollout/describe-rollout.ts',
+    file: 'src/membership/diagnose/guard/rollout.ts',
     find: 'wouldContinue(set, rolling)',
     replace: 'set',
   }),

@@ -1,14 +1,14 @@
-import { commandLine } from '../../../../api/advice/command.ts';
-import { plainShell } from '../../../../api/advice/commands/builder.ts';
-import { sh } from '../../../../api/shell.ts';
+import { sentences, text } from '../../../../api/advice/text.ts';
 import { labelOf } from '../../../../api/text.ts';
+import { symptom } from '../../../model/explanation.ts';
+import type { Explanation } from '../../../model/explanation.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import { joiningPods, neededForQuorum } from '../budget/desired-budget.ts';
 import { votingSets } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 import { setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
-import { addVoters } from '../describe.ts';
+import type { Hold } from '../rollout/hold.ts';
 import type { RolloutContext } from '../rollout/pod-health.ts';
 import { stopRule } from '../rollout/stop-rule.ts';
 import type { Restart } from './request.ts';
@@ -18,40 +18,44 @@ export function refusalOf(
   steps: readonly RolloutStep[],
   rolling: RolloutContext,
   restart: Restart,
-): string | undefined {
+): Pick<Hold, 'message' | 'isAcceptable'> | undefined {
   const rollout = otherRollout(rolling, restart);
-  if (rollout !== undefined || steps.length === 0) return rollout;
-  return lastingHold(steps, rolling) ?? frozenBudget(rolling, restart) ?? tooFewPods(steps, rolling, restart);
+  if (rollout !== undefined) return { message: rollout };
+  if (steps.length === 0) return undefined;
+  const hold = lastingHold(steps, rolling);
+  if (hold) return { message: hold.message, isAcceptable: hold.isAcceptable };
+  const message = frozenBudget(restart) ?? tooFewPods(steps, rolling, restart);
+  return message === undefined ? undefined : { message };
 }
 
-function otherRollout(guarded: GuardContext, { isRepair }: Restart): string | undefined {
+function otherRollout(guarded: GuardContext, { isRepair }: Restart): Explanation | undefined {
   const set = setInRollout(guarded);
   if (!set || isRepair === true) return undefined;
-  const status = sh`kubectl rollout status sts/${set.name} -n ${guarded.context.settings.namespace}`;
-  return `StatefulSet ${set.name} is in a rollout. Wait for it with \`${status}\`.`;
+  return text`StatefulSet ${set.name} is in a rollout. ${symptom({ kind: 'RolloutInProgress', statefulSet: set.name })}`;
 }
 
-function lastingHold(steps: readonly RolloutStep[], rolling: RolloutContext): string | undefined {
+function lastingHold(steps: readonly RolloutStep[], rolling: RolloutContext): Hold | undefined {
   const holds = steps.flatMap((step) => stopRule.map(([, check]) => check(step, rolling)));
-  return holds.find((hold) => hold?.kind === 'lasting')?.message;
+  return holds.find((hold) => hold?.kind === 'lasting');
 }
 
-function frozenBudget({ context }: GuardContext, { operator }: Restart): string | undefined {
+function frozenBudget({ operator }: Restart): Explanation | undefined {
   if (!operator?.budget || !operator.isSuspended) return undefined;
-  const resume = sh`kubectl raft resume ${operator.name} -n ${context.settings.namespace}`;
-  return `RaftCluster ${operator.name} is suspended, so its budget is not updated. Run \`${resume}\`.`;
+  const frozen = symptom({ kind: 'BudgetFrozen', raftCluster: operator.name });
+  return text`RaftCluster ${operator.name} is suspended, so its budget is not updated. ${frozen}`;
 }
 
-function tooFewPods(steps: readonly RolloutStep[], guarded: GuardContext, restart: Restart): string | undefined {
+function tooFewPods(steps: readonly RolloutStep[], guarded: GuardContext, restart: Restart): Explanation | undefined {
   if (!steps.some(({ pod }) => guarded.desiredBudget?.pods.has(pod.name))) return undefined;
   // A StatefulSet has no member while its only pod restarts, if members leave when they stop.
   const awaited = restart.scope.filter((pod) => ![restart.nonVoters, restart.nonMembers].flat().includes(pod));
   const pods = new Set([...votingSets(guarded).flatMap(desiredPodsOf), ...awaited]).size;
   const needed = neededForQuorum(guarded);
   if (pods > needed) return learnerRefusal(pods - needed, guarded, restart);
-  return (
-    `The store cannot spare a voter: ${needed} must stay available, and it has pods for ${pods}. ` +
-    `Let the operator remove dead voters, or name every StatefulSet of the store.${pods < 3 ? ` ${addVoters}` : ''}`
+  return sentences(
+    `The store cannot spare a voter: ${needed} must stay available, and it has pods for ${pods}.`,
+    'Let the operator remove dead voters, or name every StatefulSet of the store.',
+    pods < 3 && symptom({ kind: 'FewerThanThreeVoters' }),
   );
 }
 
@@ -60,15 +64,16 @@ function learnerRefusal(
   spare: number,
   guarded: GuardContext,
   { nonVoters = [], operator }: Restart,
-): string | undefined {
+): Explanation | undefined {
   const { joining } = guarded.context.traits;
   const pods = new Set(joiningPods(guarded)).intersection(new Set(nonVoters));
   const learners = guarded.assessments.filter(({ target }) => pods.has(String(target.pod)));
   // This one takes the last spare voter.
   const learner = learners[spare - 1];
   if (!joining || !learner || operator?.isChanging === true) return undefined;
-  return (
-    `The store cannot spare a voter: ${labelOf(learner.target)} is a learner, and would raise the quorum if it were promoted ` +
-    `while a pod is down. Remove it, or promote it first: \`${commandLine({ kind: 'PromoteEtcdLearner', member: learner.target.id }, plainShell)}\`.`
+  return sentences(
+    `The store cannot spare a voter: ${labelOf(learner.target)} is a learner, and would raise the quorum if it were promoted`,
+    'while a pod is down.',
+    symptom({ kind: 'LearnerTakesSpareVoter', member: learner.target.id }),
   );
 }

@@ -4,6 +4,7 @@ import { desiredPodsOf } from '../../../model/observation.ts';
 import type { Moment } from '../../../model/observation.ts';
 import type { Memory } from '../../../state/memory.ts';
 import { isVoter, knownSets, membersOf } from '../budget/guard-context.ts';
+import type { Loss } from '../rollout/data-checks.ts';
 
 /** A restart that a user requested. */
 export interface Restart {
@@ -18,7 +19,7 @@ export interface Restart {
   /** It began without a quorum and selects only stopped pods, so it may run during a rolling update. */
   readonly isRepair?: boolean;
   /** The `losses` of the plan that the user has accepted. Any other loss still ends the restart. */
-  readonly acceptedLosses?: readonly string[];
+  readonly acceptedLosses?: readonly Loss[];
   /** By pod name, why a pod could not be queried, if the store is not the cause. */
   readonly unreached: ReadonlyMap<string, string>;
   /** Undefined if no RaftCluster covers the store. */

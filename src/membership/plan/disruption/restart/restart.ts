@@ -1,11 +1,13 @@
-import { partsOf } from '../../../../api/advice/text.ts';
-import { sh } from '../../../../api/shell.ts';
+import { text } from '../../../../api/advice/text.ts';
+import { listed } from '../../../../api/text.ts';
 import type { ClusterAssessment } from '../../../assess/assess.ts';
 import { describeImpaired, describeLagging } from '../../../assess/impaired-voters.ts';
 import type { EvictPod, TransferLeadership } from '../../../model/action.ts';
 import { isSameBudget, unverified, verifiedIn } from '../../../model/budget.ts';
 import type { OwnBudget } from '../../../model/budget.ts';
 import { firstFailure } from '../../../model/check.ts';
+import { symptom } from '../../../model/explanation.ts';
+import type { Explanation } from '../../../model/explanation.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts } from '../../../model/observation.ts';
 import type { Memory } from '../../../state/memory.ts';
@@ -14,8 +16,8 @@ import { isStopped, knownSets, runningPod, runningPods } from '../budget/guard-c
 import type { GuardContext } from '../budget/guard-context.ts';
 import { isOutdated, setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
-import { listed } from '../describe.ts';
 import { onlyCopiesOn } from '../rollout/data-checks.ts';
+import type { Loss } from '../rollout/data-checks.ts';
 import type { Hold } from '../rollout/hold.ts';
 import { actionFor, evictionChecks, nextStep } from '../rollout/next-step.ts';
 import { brokenAmong, leaderLast, primaryPod, recreatableFirst } from '../rollout/order.ts';
@@ -44,7 +46,8 @@ export interface DeletePod {
 /** `refused` needs the user to change something. `pod` is one that has to come back, for a cause that is not known here. */
 type Next =
   | { readonly kind: 'done' }
-  | { readonly kind: 'waiting' | 'refused'; readonly message: string; readonly pod?: string }
+  | { readonly kind: 'waiting'; readonly message: Explanation; readonly pod?: string }
+  | ({ readonly kind: 'refused' } & Pick<Hold, 'message' | 'isAcceptable'>)
   | EvictPod
   | DeletePod
   | TransferLeadership;
@@ -58,7 +61,7 @@ export interface RestartPlan {
   }[];
   readonly next: Next;
   /** The data that exists only in the remaining pods, and that the user has not accepted to lose. */
-  readonly losses: readonly string[];
+  readonly losses: readonly Loss[];
   readonly failingSince: Memory['failingSince'];
   /** The stop rule decides about the next pod, so it needs `Facts.storage` and the placement. */
   readonly isDue?: boolean;
@@ -68,20 +71,17 @@ export interface RestartPlan {
 export function planRestart(cluster: ClusterAssessment, restart: Restart): RestartPlan {
   const rolling = asRollout(cluster, restart);
   const steps = stepsOf(rolling, restart);
-  const losses = steps
-    .flatMap((step) => onlyCopiesOn(step, rolling))
-    .filter(({ isLasting }) => isLasting)
-    .map(({ message }) => message);
+  const losses = steps.flatMap((step) => onlyCopiesOn(step, rolling)).filter(({ isLasting }) => isLasting);
   const about = { order: orderOf(steps, rolling), losses, failingSince: rolling.failingSince };
   const refusal = refusalOf(steps, rolling, restart);
-  if (refusal !== undefined) return { ...about, next: { kind: 'refused', message: refusal } };
+  if (refusal !== undefined) return { ...about, next: { kind: 'refused', ...refusal } };
   const previous = previousPod(steps, rolling, restart);
   if (previous) return { ...about, next: previous };
   const due = nextStep(steps, rolling);
   if (!due) return { ...about, next: rolling.desiredBudget ? { kind: 'done' } : waiting(whyUnverified(rolling)) };
   const wait = disturbance(due.step, rolling, restart);
   if (wait !== undefined) return { ...about, next: waiting(wait) };
-  const next = due.hold ? explain(due.hold, rolling) : replace(due.step, rolling, restart);
+  const next = due.hold ? waitingOn(due.hold, rolling) : replace(due.step, rolling, restart);
   return { ...about, next, isDue: true };
 }
 
@@ -107,8 +107,8 @@ function stepsOf(rolling: RolloutContext, { selected }: Restart): readonly Rollo
   return recreatableFirst(leaderLast(steps, rolling));
 }
 
-/** The store as the stop rule sees it. The preview of a replacement uses this too. */
-export function asRollout(cluster: ClusterAssessment, restart: Restart): RolloutContext {
+/** The store as the stop rule sees it. The preview of a replacement and the verdict on advice use this too. */
+export function asRollout(cluster: ClusterAssessment, restart: Omit<Restart, 'scope' | 'unreached'>): RolloutContext {
   const { selected, nonMembers, acceptedLosses, operator, failingSince, now } = restart;
   const context = { ...cluster.context, memory: { ...cluster.context.memory, failingSince }, now };
   const guard = { rollouts: true, spareVoters: operator?.spareVoters ?? 0 };
@@ -192,8 +192,8 @@ function disturbance(due: RolloutStep, guarded: GuardContext, { operator, unreac
   return hidden && `Pod ${hidden.name} is Ready, but its state is unknown. ${unreached.get(hidden.name)}`;
 }
 
-function explain({ kind, message, failingPod }: Hold, rolling: RolloutContext): Next {
-  if (rolling.desiredBudget === undefined) return waiting(`${message} ${whyUnverified(rolling)}`);
+function waitingOn({ kind, message, failingPod }: Hold, rolling: RolloutContext): Next {
+  if (rolling.desiredBudget === undefined) return waiting(text`${message} ${whyUnverified(rolling)}`);
   if (failingPod !== undefined) return waitingFor(failingPod, rolling);
   if (kind !== 'budget') return waiting(message);
   return waiting(
@@ -214,12 +214,11 @@ function replace(step: RolloutStep, rolling: RolloutContext, { operator }: Resta
   const storedBudget = operator?.budget ?? budgetWithoutOperator(pod, rolling);
   const hold = firstFailure(evictionChecks, step, { ...rolling, storedBudget });
   if (!hold) return actionFor(step, rolling);
-  if (!operator?.budget) return explain(hold, rolling);
-  const status = sh`kubectl raft status ${operator.name} -n ${context.settings.namespace}`;
-  const advice = `If this lasts, see \`${status}\`.`;
-  if (isBroken(pod, rolling)) return waiting(`The operator's budget still protects pod ${pod.name}. ${advice}`);
-  if (isSameBudget(operator.budget, desiredBudget)) return explain(hold, rolling);
-  return waiting(`The operator's budget does not match the live voters yet. ${advice}`);
+  if (!operator?.budget) return waitingOn(hold, rolling);
+  const lags = symptom({ kind: 'BudgetLags', raftCluster: operator.name });
+  if (isBroken(pod, rolling)) return waiting(text`The operator's budget still protects pod ${pod.name}. ${lags}`);
+  if (isSameBudget(operator.budget, desiredBudget)) return waitingOn(hold, rolling);
+  return waiting(text`The operator's budget does not match the live voters yet. ${lags}`);
 }
 
 /** The budget that the operator would write now. It would exempt a broken pod. */
@@ -230,13 +229,12 @@ function budgetWithoutOperator(pod: PodFacts, rolling: RolloutContext): OwnBudge
   return { ...desiredBudget, pods, healthy: pods.size };
 }
 
-function whyUnverified(guarded: GuardContext): string {
+function whyUnverified(guarded: GuardContext): Explanation {
   const { state } = guarded.context;
   const [pod] = state.committed ? unverifiedPods(guarded) : [];
   if (pod !== undefined) return `Pod ${pod} is running but not live, and another voter is impaired too.`;
   const cause = (state.problem ?? state.disagreement)?.message ?? 'The leader may belong to a stray cluster.';
-  const words = partsOf(cause).map((part) => (typeof part === 'string' ? part : 'text' in part ? part.text : ''));
-  return `No quorum is verified. ${words.join('')}`;
+  return text`No quorum is verified. ${cause}`;
 }
 
 /** A rollout advises a revert here, but most restarts change no template. */
@@ -247,6 +245,6 @@ function waitingFor(pod: string, guarded: RolloutContext): Next {
     : waiting(cause);
 }
 
-function waiting(message: string): Next {
+function waiting(message: Explanation): Next {
   return { kind: 'waiting', message };
 }

@@ -1,5 +1,6 @@
-import { sh } from '../../../../api/shell.ts';
+import { text } from '../../../../api/advice/text.ts';
 import { isShrinking } from '../../../assess/min-safe-replicas.ts';
+import { symptom } from '../../../model/explanation.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
 import { isReady, runningPod } from '../budget/guard-context.ts';
@@ -22,7 +23,9 @@ export const controllerChecks = [
 
 function rollsOnePod({ set }: RolloutStep): Hold | undefined {
   if (set.strategy !== 'Recreate') return undefined;
-  return wait('The Recreate strategy would stop every voter at once. Use RollingUpdate.');
+  return wait(
+    text`The Recreate strategy would stop every voter at once. ${symptom({ kind: 'RecreateStrategy', statefulSet: set.name })}`,
+  );
 }
 
 const unsettled = wait('The StatefulSet is still being scaled or updated.');
@@ -36,21 +39,21 @@ function lowerPodsReady(step: RolloutStep, rolling: RolloutContext): Hold | unde
   if (step.set.isParallel === true || unready === undefined) return undefined;
   const cause = `Pod ${unready} is not Ready. With OrderedReady, no later pod is recreated until it is.`;
   if (severityOf(unready, rolling) !== severity.impaired) return wait(cause);
-  return wait(`${cause} That pod is a live member, so give the template a readiness probe that it passes.`);
+  return wait(text`${cause} ${symptom({ kind: 'ProbeTooStrict', statefulSet: step.set.name })}`);
 }
 
 /**
  * The controller tries to add a missing PVC to a running pod, which the API server refuses. That ends each sync before any
  * higher pod is created (kubernetes/kubernetes#141876).
  */
-function lowerPodsHavePvcs(step: RolloutStep, { context: { facts, settings } }: RolloutContext): Hold | undefined {
+function lowerPodsHavePvcs(step: RolloutStep, { context: { facts } }: RolloutContext): Hold | undefined {
   const blocking = lowerPods(step)
     .flatMap((name) => runningPod(name, facts) ?? [])
     .find((pod) => lacksPvc(pod, step.set));
   if (!blocking) return undefined;
-  const restart = sh`kubectl raft restart sts/${step.set.name} -n ${settings.namespace}`;
+  const unreplaced = symptom({ kind: 'PodsPredatePvc', statefulSet: step.set.name });
   const cause = `Pod ${blocking.name} lacks a PVC of volumeClaimTemplates, so Kubernetes recreates no later pod until it is replaced.`;
-  return wait(blocking.revision === step.set.revision ? `${cause} Restart every pod: \`${restart}\`.` : cause);
+  return wait(blocking.revision === step.set.revision ? text`${cause} ${unreplaced}` : cause);
 }
 
 /** The pod predates one of the volumeClaimTemplates, as after the StatefulSet was orphaned and created again. */

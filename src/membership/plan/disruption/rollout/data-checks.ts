@@ -12,37 +12,49 @@ export const dataChecks = [
   ['storageKnown', storageKnown],
   ['pvcStays', pvcStays],
   ['noOnlyCopy', noOnlyCopy],
-] as const satisfies PodChecks;
+] as const satisfies PodChecks<string>;
 
-function storageKnown({ pod }: RolloutStep, { context }: RolloutContext): Hold | undefined {
+function storageKnown({ pod }: RolloutStep, { context }: RolloutContext): Hold<string> | undefined {
   const storage = context.facts.storage?.get(pod.uid);
   if (!storage) return untilReread('wait', `Checking the storage of pod ${pod.name}.`, context);
   if (storage.kind !== 'unknown') return undefined;
   return untilReread('wait', `Cannot check the storage of pod ${pod.name}: ${storage.cause}.`, context);
 }
 
-function pvcStays({ pod }: RolloutStep, { context }: RolloutContext): Hold | undefined {
+function pvcStays({ pod }: RolloutStep, { context }: RolloutContext): Hold<string> | undefined {
   const storage = context.facts.storage?.get(pod.uid);
   if (storage?.kind !== 'deleting') return undefined;
   const message = `${mayNotSurvive(pod, storage.cause)} The volume is deleted once the pod stops. Back up its data first.`;
   return untilReread('lasting', message, context);
 }
 
-function noOnlyCopy(step: RolloutStep, rolling: RolloutContext): Hold | undefined {
+function noOnlyCopy(step: RolloutStep, rolling: RolloutContext): Hold<string> | undefined {
   const risks = onlyCopiesOn(step, rolling);
   const risk = risks.find(({ isLasting }) => isLasting) ?? risks[0];
-  return risk && untilReread(risk.isLasting ? 'lasting' : 'wait', risk.message, rolling.context);
+  if (!risk) return undefined;
+  const hold = untilReread('wait', risk.message, rolling.context);
+  return risk.isLasting ? { ...hold, kind: 'lasting', isAcceptable: true } : hold;
+}
+
+/** Data that may exist only in one pod. */
+export interface Loss extends StopRisk {
+  /** The pod and what it would lose, however that is worded. */
+  readonly key: string;
 }
 
 /** What may exist only in the pod, unless a user has accepted its loss. No other loss can be accepted. */
-export function onlyCopiesOn({ pod }: RolloutStep, rolling: RolloutContext): readonly StopRisk[] {
+export function onlyCopiesOn({ pod }: RolloutStep, rolling: RolloutContext): readonly Loss[] {
   const { acceptedLosses = [], context } = rolling;
   const volatile = describeVolatile(pod, context);
   return dataPolicyOf(context)
     .stopRisks(pod, volatile !== undefined, context)
     .filter(({ onlyIfOnceLive }) => onlyIfOnceLive !== true || !wasNeverLive(pod, rolling))
-    .map((risk) => ({ ...risk, message: [volatile ?? [], risk.message].flat().join(' ') }))
-    .filter(({ message }) => !acceptedLosses.includes(message));
+    .map((risk) => ({
+      ...risk,
+      key: JSON.stringify([pod.uid, risk.of]),
+      message: [volatile ?? [], risk.message].flat().join(' '),
+    }))
+    .filter(({ key, isLasting }) => !isLasting || acceptedLosses.every((loss) => loss.key !== key));
 }
 
 /** Undefined unless the pod returns with an empty data directory. */
@@ -64,6 +76,6 @@ function mayNotSurvive({ name }: PodFacts, cause: string): string {
 /** Milliseconds until storage and placement are read again. No event reports their changes. */
 const rereadAfter = 5000;
 
-function untilReread(kind: Hold['kind'], message: string, { now }: Context): Hold {
+function untilReread(kind: Hold['kind'], message: string, { now }: Context): Hold<string> {
   return { kind, message, until: now.monotonic + rereadAfter };
 }

@@ -1,9 +1,10 @@
 import type { CheckTable } from '../../../model/check.ts';
+import type { Explanation } from '../../../model/explanation.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import type { RolloutContext } from './pod-health.ts';
 
 /** Why a pod must not be stopped now. */
-export interface Hold {
+export interface Hold<Words = Explanation> {
   readonly kind:
     /** Stopping the pod loses data, or leaves the store a member short. Only a user can change that. */
     | 'lasting'
@@ -13,7 +14,9 @@ export interface Hold {
     | 'recentFailure'
     /** Anything else that may pass. */
     | 'wait';
-  readonly message: string;
+  readonly message: Words;
+  /** It is a loss of data that a user can accept. */
+  readonly isAcceptable?: boolean | undefined;
   /** Another pod that has to recover first. */
   readonly failingPod?: string;
   /** When time alone may change the outcome, in monotonic milliseconds. */
@@ -21,8 +24,8 @@ export interface Hold {
 }
 
 /** Each check has one reason to hold a pod, and returns undefined if that does not apply. */
-export type PodChecks = CheckTable<RolloutStep, RolloutContext, Hold>;
+export type PodChecks<Words = Explanation> = CheckTable<RolloutStep, RolloutContext, Hold<Words>>;
 
-export function wait(message: string): Hold {
+export function wait(message: Explanation): Hold {
   return { kind: 'wait', message };
 }

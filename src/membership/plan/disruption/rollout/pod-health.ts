@@ -1,6 +1,9 @@
+import { text } from '../../../../api/advice/text.ts';
 import { nounOf } from '../../../data/evacuation-checks.ts';
 import { verifiedIn } from '../../../model/budget.ts';
 import { memberOfPod } from '../../../model/identity.ts';
+import { symptom } from '../../../model/explanation.ts';
+import type { Explanation } from '../../../model/explanation.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
 import type { Memory } from '../../../state/memory.ts';
@@ -16,8 +19,8 @@ interface Scope {
   readonly isPending: (pod: PodFacts, set: SetFacts) => boolean;
   /** The pods that are not expected to become members. Their readiness alone shows their health. */
   readonly nonMembers?: readonly string[] | undefined;
-  /** The messages of the data losses that a user has accepted. */
-  readonly acceptedLosses?: readonly string[] | undefined;
+  /** The data losses that a user has accepted. */
+  readonly acceptedLosses?: readonly { readonly key: string }[] | undefined;
 }
 
 /** A guarded cluster, with the health of its pods. */
@@ -118,11 +121,11 @@ function isUnheardSinceCreation(pod: PodFacts, { verifiedCluster, context }: Rol
   return record.silentFor + creationMargin >= context.now.wall - pod.createdAt;
 }
 
-/** What is wrong with a pod that is not healthy, and the remedy. */
-export function describeFailure(name: string, rolling: RolloutContext): string {
+/** What is wrong with a pod that is not healthy. */
+export function describeFailure(name: string, rolling: RolloutContext): Explanation {
   return (
     knownCause(name, rolling) ??
-    `Pod ${name} ${symptomOf(name, rolling)} yet. If this lasts, fix that pod or revert the template.`
+    text`Pod ${name} ${symptomOf(name, rolling)} yet. ${symptom({ kind: 'PodFailing', pod: name })}`
   );
 }
 
@@ -133,12 +136,13 @@ export function symptomOf(name: string, rolling: RolloutContext): string {
   return 'is not a live member';
 }
 
-/** With its remedy, if the pod's response shows one. */
-export function knownCause(name: string, rolling: RolloutContext): string | undefined {
+/** Undefined unless the pod's response shows one. */
+export function knownCause(name: string, rolling: RolloutContext): Explanation | undefined {
   const result = rolling.context.raft.newest.get(name)?.result;
-  if (result?.kind === 'failed' && result.failure === 'sealed') return `Pod ${name} is sealed. Unseal it.`;
+  if (result?.kind === 'failed' && result.failure === 'sealed')
+    return text`Pod ${name} is sealed. ${symptom({ kind: 'PodSealed', pod: name })}`;
   if (isInSecondCluster(name, rolling))
-    return `Pod ${name} belongs to a second cluster. Follow docs/runbooks/split-brain.md.`;
+    return text`Pod ${name} belongs to a second cluster. ${symptom({ kind: 'PodInSecondCluster', pod: name })}`;
   return undefined;
 }
 

@@ -52,7 +52,7 @@ export function stopRuleWithout(skipped: readonly StopCheck[]): PodChecks {
 }
 
 /** A pod that leads a stray cluster may have accepted writes, unless its role takes none. */
-function logHeldElsewhere({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
+export function logHeldElsewhere({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
   const volatile = describeVolatile(pod, rolling.context);
   if (volatile === undefined || rolling.desiredBudget !== undefined) return undefined;
   if (rolling.verifiedCluster && keepsNoData(pod, rolling.context)) return undefined;
@@ -74,7 +74,7 @@ function isRepair({ set, pod }: RolloutStep, rolling: RolloutContext): boolean {
 }
 
 /** A pod that is not live has left already, or cannot leave. */
-export function seedRemains({ set, pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
+export function seedRemains({ set, pod }: RolloutStep, rolling: RolloutContext): Hold<string> | undefined {
   const message = describeMissingSeed(set.name, pod.name, rolling.context);
   return message !== undefined && isLive(pod.name, rolling) ? { kind: 'lasting', message } : undefined;
 }
@@ -155,7 +155,7 @@ function quorumRemains({ pod }: RolloutStep, rolling: RolloutContext): Hold | un
 }
 
 /** Every replica that the pod may be serving is current on the other voters. */
-export function replicasRemain({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
+export function replicasRemain({ pod }: RolloutStep, rolling: RolloutContext): Hold<string> | undefined {
   const { verifiedCluster, context } = rolling;
   if (!verifiedCluster || isDown(pod, context.facts)) return undefined;
   const others = dataPolicyOf(context)

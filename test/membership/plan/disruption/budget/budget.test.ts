@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { addVoters } from '../../../../../src/membership/plan/disruption/describe.ts';
+import { addVoters } from '../../../../../src/membership/diagnose/advice/guard.ts';
 import { cluster, scaledDown } from '../../../cluster.ts';
 import type { Cluster } from '../../../cluster.ts';
 import { Guarded, guarded, lift, summary } from '../guarded.ts';

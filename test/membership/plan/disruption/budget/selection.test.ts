@@ -75,7 +75,7 @@ test('only the equalities of a selector become labels of the budget', () =>
 test('a leader that omits only pods which are scaled away is not a stray', () => {
   const guard = guarded();
   guard.world.scale('arc', 1).notMember('arc-1').notMember('arc-2');
-  expect(guard.plan().onceWritten?.finding?.message).toContain('counts 1 of 1 voter');
+  expect(guard.describe(guard.plan().onceWritten)?.message).toContain('counts 1 of 1 voter');
 });
 
 test.each([

@@ -54,7 +54,10 @@ describe('data that is only in memory', () => {
     const streams = [stream('CACHE', [4], { isInMemory: true }), stream('LOG', [0, 1, 4], { volatileConsumers })];
     const world = () => listing(natsCluster(5).set('arc', { revision: 'old' }), streams, { omitsConsumers: true });
     const { losses } = plan(world());
-    expect(losses).toEqual([expect.stringContaining('CACHE'), expect.stringContaining('LOG/worker')]);
+    expect(losses.map(({ message }) => message)).toEqual([
+      expect.stringContaining('CACHE'),
+      expect.stringContaining('LOG/worker'),
+    ]);
     expect(outcome(world(), { acceptedLosses: losses.slice(0, 1) })).toMatch(/^refused: .*worker/);
     expect(outcome(world(), { acceptedLosses: losses })).toMatch(/^waiting: .*not listed its consumers/);
   });
@@ -62,9 +65,14 @@ describe('data that is only in memory', () => {
   test('is lost only once the user has accepted that very loss', () => {
     const { losses, next } = plan(withCaches('CACHE'));
     expect(next.kind).toBe('refused');
-    expect(losses).toEqual([expect.stringContaining('CACHE')]);
+    expect(losses.map(({ message }) => message)).toEqual([expect.stringContaining('CACHE')]);
     expect(outcome(withCaches('CACHE'), { acceptedLosses: losses })).toBe('evict arc-4-uid after 0s');
     expect(outcome(withCaches('CACHE', 'NEW'), { acceptedLosses: losses })).toMatch(/^refused: .*NEW/);
+  });
+
+  test('stays accepted however its message is worded', () => {
+    const acceptedLosses = plan(withCaches('CACHE')).losses.map((loss) => ({ ...loss, message: 'Other words.' }));
+    expect(outcome(withCaches('CACHE'), { acceptedLosses })).toBe('evict arc-4-uid after 0s');
   });
 });
 

@@ -6,6 +6,7 @@ import type { OperatorFacts } from '../../../../../src/membership/plan/disruptio
 import { drivers } from '../../../../../src/stores/drivers.ts';
 import { cluster } from '../../../cluster.ts';
 import type { Cluster } from '../../../cluster.ts';
+import { rendered } from '../restarting.ts';
 
 const { joining } = drivers.Etcd.traits;
 
@@ -24,7 +25,7 @@ function plan(world: Cluster, operator?: OperatorFacts) {
   const scope = [...world.observe().pods.keys()];
   const selection = { scope, selected: new Set(scope.map((pod) => `${pod}-uid`)), nonVoters: scope.slice(-1) };
   const rest = { operator, unreached: new Map(), failingSince: undefined, now: world.now() };
-  return planRestart(assess(world.context()), { ...selection, ...rest });
+  return rendered(planRestart(assess(world.context()), { ...selection, ...rest }), world);
 }
 
 test('a learner is not called a follower, and need not be a voter after its restart', () => {
