@@ -63,8 +63,8 @@ const failures: readonly (readonly [string, Failure, cause: RegExp, command: Reg
   [
     'one pod crash-loops',
     (store) => store.stop(store.pods[0] ?? '', crashed),
-    /OOMKilled/,
-    /^kubectl (logs|raft status .* --replace) /,
+    /OOMKilled.*Raise the memory limit/s,
+    /^kubectl raft restart .* --pod=/,
   ],
   [
     'one pod hangs',

@@ -3,6 +3,8 @@ import type { Reason } from '../reasons.ts';
 /** Causes in the members and their pods, more specific than any reason. */
 const memberCauses = [
   'PodNotRunning',
+  'OutOfMemory',
+  'InitContainerFails',
   'PodSilent',
   'PodsNotCreated',
   'VolumesLost',

@@ -82,7 +82,7 @@ export function failureFindings(down: ReadonlyMap<string, PodFailure>) {
 
 /** The cause and the command, before the operator's finding if there is one. That may have such a command already. */
 export function describePodFailure({ cause, details }: PodFailure, finding?: Finding): Message {
-  const looks = new Set<string>(['DescribePod', 'ShowLog', 'ShowPreviousLog'] satisfies CommandKind[]);
+  const looks = new Set<string>(['DescribePod', 'ShowLog', 'ShowPreviousLog', 'ShowInitLog'] satisfies CommandKind[]);
   const hasLook = finding?.steps.some(({ command }) => looks.has(command.kind)) === true;
   return sentences(
     cause,

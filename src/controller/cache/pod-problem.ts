@@ -1,5 +1,6 @@
 import { field } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
+import type { PodFacts } from '../../membership/model/observation.ts';
 import { crashLoop, nodeLost, unschedulable } from '../../membership/model/pod-problem.ts';
 import { listIn } from './pod-template.ts';
 
@@ -14,6 +15,26 @@ export function problemIn(podStatus: k8s.PodStatus | undefined): string | undefi
     .flatMap((name) => listIn(field(podStatus, name)))
     .map(containerProblem)
     .find((problem) => problem !== undefined);
+}
+
+/** The container whose crashes have a cause other than the store's own failure. */
+export function crashIn(
+  podStatus: k8s.PodStatus | undefined,
+): Pick<PodFacts, 'outOfMemory' | 'failingInit'> | undefined {
+  const init = listIn(field(podStatus, 'initContainerStatuses')).find(lastCrashOf);
+  const crashed = init ? [init] : listIn(field(podStatus, 'containerStatuses')).filter(lastCrashOf);
+  const name = field(crashed[0], 'name');
+  if (typeof name !== 'string') return undefined;
+  // A sidecar that lacks memory does not explain why the store exits too.
+  if (crashed.every((each) => reasonIn(lastCrashOf(each)) === 'OOMKilled')) return { outOfMemory: name };
+  return init && { failingInit: name };
+}
+
+/** The same while the container is terminated, waits, and runs for a moment, so that the status does not change with that. */
+function lastCrashOf(container: k8s.ContainerStatus) {
+  if (field(container, 'ready') === true) return undefined;
+  const exit = field(field(container, 'state'), 'terminated') ?? field(field(container, 'lastState'), 'terminated');
+  return field(exit, 'exitCode') === 0 ? undefined : exit;
 }
 
 /**

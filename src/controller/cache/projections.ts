@@ -11,7 +11,7 @@ import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/ob
 import { parseTime } from '../../ports/wall-time.ts';
 import { bypassRequestOf } from './annotation-keys.ts';
 import { packLabels, selectorText } from './labels.ts';
-import { problemIn } from './pod-problem.ts';
+import { crashIn, problemIn } from './pod-problem.ts';
 import { listIn, seedsIn, startupIn } from './pod-template.ts';
 
 // The caches keep only the fields of a watched object that decisions need.
@@ -148,6 +148,7 @@ export function projectPod(
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
     ...(createdAt !== undefined && { createdAt }),
+    ...crashIn(field(object, 'status')),
     ...(startedAt > 0 && { startedAt }),
     ...(startingSince !== undefined && { startingSince }),
   };

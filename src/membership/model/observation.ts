@@ -197,6 +197,10 @@ export interface PodFacts extends Placement {
   readonly problem?: string;
   /** In wall milliseconds of the API server. No removal depends on it. */
   readonly createdAt?: number;
+  /** The container that is not Ready and was last killed for lack of memory. Only for advice. */
+  readonly outOfMemory?: string;
+  /** The init container that fails for another cause. Only for advice. */
+  readonly failingInit?: string;
   /** When its newest running container started, in wall milliseconds of the node. No removal depends on it. */
   readonly startedAt?: number;
   /** Since when it has been starting, if it has not been Ready since, in wall milliseconds of the node. No removal depends on it. */

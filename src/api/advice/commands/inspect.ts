@@ -1,5 +1,7 @@
+import { z } from 'zod';
+
 import { stored } from './builder.ts';
-import { named } from './names.ts';
+import { named, stepNames } from './names.ts';
 
 /** Steps that only read. */
 export const inspectCommands = {
@@ -29,6 +31,12 @@ export const inspectCommands = {
     ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} --previous`,
   ),
   ReadLogs: stored('Reads', named('namespace'), () => undefined),
+  // Without `--previous`, the kubelet shows the last run of a container that waits, and that also works after its first.
+  ShowInitLog: stored(
+    'Reads',
+    named('namespace', 'pods').and(z.object({ values: stepNames.pods.length(1) })),
+    ({ namespace, pods, values: container }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} -c ${container}`,
+  ),
   ListPvcs: stored('Reads', named('namespace'), ({ namespace }, { kubectl }) => kubectl`get pvc -n ${namespace}`),
   FollowRollout: stored(
     'Reads',

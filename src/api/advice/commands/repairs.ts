@@ -14,6 +14,7 @@ export const repairCommands = {
   EditMemberSets: stored('Changes', named('namespace'), described),
   EditPodTemplate: stored('Changes', named('statefulSet'), described),
   LowerPartition: stored('Changes', named('statefulSet'), described),
+  RaiseMemoryLimit: stored('Changes', named('statefulSet'), described),
   RecoverData: stored('MayLoseData', named('namespace'), described),
   RecreateAsParallel: stored('Changes', named('statefulSet'), described),
   UnsealPods: stored('Changes', named('namespace'), described),

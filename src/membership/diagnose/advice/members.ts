@@ -1,8 +1,7 @@
-import { diagnosed } from '../../../api/advice/message.ts';
 import { text } from '../../../api/advice/text.ts';
 import type { MemberSymptom } from '../../model/symptoms/members.ts';
 import { crashesOutsideAdvice, removedWhileRunningAdvice } from '../pods/non-member.ts';
-import { detailsStep } from '../pods/not-running.ts';
+import { notRunningAdvice } from '../pods/not-running.ts';
 import { quorumLostAdvice } from '../pods/quorum.ts';
 import { rejoinAdvice, templateAdvice } from '../pods/rejoin.ts';
 import { replaceStep } from '../pods/repair.ts';
@@ -10,8 +9,7 @@ import type { AdviceTable } from './table.ts';
 
 export const memberSymptomAdvice: AdviceTable<MemberSymptom> = {
   QuorumLost: (_, cluster) => quorumLostAdvice(cluster),
-  PodNotRunning: (found, { context }) =>
-    text`${diagnosed('PodNotRunning', [found.pod])}${detailsStep(found, 'Check', context)}`,
+  PodNotRunning: (found, { context }) => notRunningAdvice(found, 'Check', context),
   CannotRejoin: ({ rejoining }, cluster) => rejoinAdvice(rejoining, cluster),
   CrashesOutside: ({ pod, rejoining }, cluster) => crashesOutsideAdvice(pod, rejoining, cluster),
   RemovedWhileRunning: removedWhileRunningAdvice,

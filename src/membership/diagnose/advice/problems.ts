@@ -5,7 +5,7 @@ import { text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { namingAdvice } from '../../model/identity.ts';
 import type { ProblemSymptom } from '../../model/symptoms/problems.ts';
-import { setNameOf } from '../pods/repair.ts';
+import { setNameOf } from '../pods/not-running.ts';
 import type { AdviceTable } from './table.ts';
 
 const runbook = 'docs/runbooks/split-brain.md';

@@ -12,7 +12,7 @@ import type { Context } from '../../state/context.ts';
 import type { Target } from '../../state/target.ts';
 import { stopVerdict } from '../stop-verdict.ts';
 import { promotionAdvice, rejoinAdvice, templateAdvice } from './rejoin.ts';
-import { catchUpAdvice, damagedData, repairAdvice, replaceStep, revertAdvice } from './repair.ts';
+import { catchUpAdvice, damagedData, otherCauseAdvice, repairAdvice, replaceStep, revertAdvice } from './repair.ts';
 
 /** What a user can do for a member that is kept but is not a live voter. */
 export function memberAdvice(
@@ -23,13 +23,16 @@ export function memberAdvice(
   const { id, podOrdinal } = target;
   const pod = String(target.pod);
   if (refusal.verdict !== 'Keep') return undefined;
-  if (refusal.reason === 'MayHaveLostDisk') return lostDiskAdvice(target, cluster);
+  if (refusal.reason === 'MayHaveLostDisk' && otherCauseAdvice(pod, context) === undefined)
+    return lostDiskAdvice(target, cluster);
   const leftOver = live ? undefined : leftOverAdvice(target, context);
   if (leftOver !== undefined || !podOrdinal || !isExpectedBack(target, context)) return leftOver;
   if (live) return suffrage === 'Voter' ? catchUpAdvice(id, pod, context) : promotionAdvice(id, podOrdinal, context);
   const neverRan = context.raft.configuration.some((member) => member.id === id && member.neverRan === true);
   const isCrashing = isCrashLooping(pod, context.facts);
   if (!neverRan && suffrage === 'Voter') return context.state.leader && repairAdvice(pod, context);
+  const other = otherCauseAdvice(pod, context);
+  if (other !== undefined) return other;
   if (!neverRan) return isCrashing ? crashingLearnerAdvice(pod, context) : undefined;
   const rejoining = rejoiningOf(podOrdinal, context);
   return rejoining && (rejoining.cause !== 'Unverified' || isCrashing) ? rejoinAdvice(rejoining, cluster) : undefined;

@@ -6,7 +6,7 @@ import { crashLoop } from '../../model/pod-problem.ts';
 import type { Rejoining } from '../../model/symptoms/members.ts';
 import { detailsStep } from './not-running.ts';
 import { rejoinAdvice } from './rejoin.ts';
-import { deletePodsStep, replaceStep } from './repair.ts';
+import { deletePodsStep, otherCauseAdvice, replaceStep } from './repair.ts';
 
 /** For a desired pod that crash-loops and is not a member. */
 export function crashesOutsideAdvice(
@@ -15,6 +15,8 @@ export function crashesOutsideAdvice(
   cluster: ClusterAssessment,
 ): Message {
   const { context } = cluster;
+  const other = otherCauseAdvice(pod, context);
+  if (other !== undefined) return other;
   const log = detailsStep({ pod, reason: crashLoop }, 'Check', context);
   if (!rejoining) return text`${log}`;
   const replace = replaceStep(pod, { condition: 'If its log says that it was removed' }, context);

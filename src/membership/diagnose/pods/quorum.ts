@@ -15,7 +15,7 @@ import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
 import { presumedVoters, startBlocker } from '../../views/presumed-voters.ts';
 import type { Blocker } from '../../views/presumed-voters.ts';
 import type { RaftState } from '../../views/raft-state.ts';
-import { detailsStep } from './not-running.ts';
+import { notRunningAdvice } from './not-running.ts';
 import { opening, revertAdvice, unhangStep } from './repair.ts';
 import type { Opening } from './repair.ts';
 import { votersOf } from './voters.ts';
@@ -96,8 +96,8 @@ function downAdvice(present: LeaderlessVoters, needed: number, cluster: ClusterA
 
 function startAdvice(pod: NotRunning, evidence: PodEvidence): Message {
   return sentences(
-    text`${diagnosed('PodNotRunning', [pod.pod])}Get the pods running again.`,
-    detailsStep(pod, 'To see why they fail, run', evidence),
+    'Get the pods running again.',
+    notRunningAdvice(pod, 'To see why they fail, run', evidence),
     revertAdvice(pod, evidence),
     `Keep their PVCs: pods on empty volumes can form a second cluster (${runbook}).`,
   );

@@ -14,7 +14,7 @@ import { failureOf, whyNotRunning } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
 import { keepsVolumes, pvcsOfPod } from '../../views/volumes.ts';
 import { stopVerdict } from '../stop-verdict.ts';
-import { detailsStep } from './not-running.ts';
+import { crashAdvice, crashOf, detailsStep, notRunningAdvice, setNameOf } from './not-running.ts';
 
 /** Neither a crash nor a pod without a node shows that the data is gone, so the advice is conditional. */
 export const damagedData = 'If its log shows lost or damaged data';
@@ -24,18 +24,38 @@ const dataLossSigns: Readonly<Record<string, string>> = {
   [unschedulable]: 'If its volume is on a node that is permanently lost',
 };
 
+const whyLead = 'To see why the pod does not run, check';
+
 /** For the pod of a voter that is not live beside a leader. No command in it deletes data. */
 export function repairAdvice(pod: string, context: Context): Message | undefined {
   const notRunning = whyNotRunning(pod, context);
   if (!notRunning) return runningPodAdvice(pod, context);
   if (!notRunning.isStuck) return undefined;
+  const crash = crashAdvice(pod, context);
+  if (crash !== undefined) return sentences(crash, revertAdvice(notRunning, context), afterCrash(pod, context));
   const condition = dataLossSigns[notRunning.reason];
   const steps = sentences(
     revertAdvice(notRunning, context),
     condition && replaceStep(pod, { condition }, context),
-    detailsStep(notRunning, 'To see why the pod does not run, check', context),
+    detailsStep(notRunning, whyLead, context),
   );
   return text`${diagnosed('PodNotRunning', [pod])}${steps}`;
+}
+
+/** A StatefulSet may wait forever for a pod that is not Ready, instead of updating it. An init container may check the data. */
+function afterCrash(pod: string, context: Context): Step {
+  return crashOf(pod, context).outOfMemory === undefined
+    ? replaceStep(pod, { condition: damagedData }, context)
+    : restartStep(pod, { condition: 'If the pod keeps its old limit', lead: 'restart it with' }, context);
+}
+
+/** Undefined unless Kubernetes reports why the pod does not run, and that is no sign of lost data. */
+export function otherCauseAdvice(pod: string, context: Context): Message | undefined {
+  const notRunning = whyNotRunning(pod, context);
+  if (notRunning?.isStuck !== true) return undefined;
+  return notRunning.reason in dataLossSigns
+    ? crashAdvice(pod, context)
+    : notRunningAdvice(notRunning, whyLead, context);
 }
 
 function runningPodAdvice(pod: string, context: Context): Message | undefined {
@@ -151,8 +171,4 @@ export function revertAdvice(
     { condition: `If that ${effect}`, lead: `revert the StatefulSet to the template of pod ${older.name}` },
   );
   return text`Pod ${pod} has a new template. ${revert}`;
-}
-
-export function setNameOf(pod: string): string {
-  return pod.slice(0, pod.lastIndexOf('-'));
 }
