@@ -93,6 +93,13 @@ describe('beside voters that the operator cannot query', () => {
     );
   });
 
+  test('no removal is advised if the voters that are left cannot be a quorum', () => {
+    const world = withOutsiders('quorumRead').scale('arc', 3).polledFor(120_000);
+    for (const pod of ['arc-1', 'arc-2']) world.pod(pod, { stopped: 'all', problem: 'Unschedulable' }).hangs(pod);
+    const { reason, message } = conditionOf(world, 'QuorumHealthy') ?? {};
+    expect([reason, message]).toEqual(['Unmanaged', expect.stringMatching(/before you remove a member\.$/)]);
+  });
+
   test('no removal is advised if no pod is gone', () => {
     const world = cluster().set('arc', { replicas: 2 }).voters(2).member('vm-a').member('vm-b');
     expect(conditionOf(world, 'Ready')?.message).toMatch(/Otherwise change the members with the store's own tools\.$/);

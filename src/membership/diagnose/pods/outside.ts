@@ -6,6 +6,7 @@ import { labelOf } from '../../../api/text.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
 import { memberTargets } from '../../state/target.ts';
+import { whyNotRunning } from '../../views/not-running.ts';
 import { outsideVoters } from '../../views/outside-voters.ts';
 
 /** What a user can do when too many voters run outside the spec's StatefulSets for a quorum to be verified. */
@@ -21,7 +22,19 @@ function changeByHand(context: Context): Step {
   const { facts, settings, raft, traits } = context;
   const change = { kind: 'ChangeMembers', namespace: settings.namespace } as const;
   const outside = new Set(outsideVoters(facts, settings, raft).map(({ id }) => id));
-  const gone = memberTargets(context).find(
+  const targets = memberTargets(context);
+  const mayVote = targets.filter(
+    ({ id, pod }) =>
+      raft.voters.includes(id) &&
+      (outside.has(id) || !(raft.absentVoters.has(id) || whyNotRunning(String(pod), context))),
+  );
+  // A removal that is proposed without a quorum takes effect later, when the voters return.
+  if (mayVote.length < raft.quorum) {
+    const lead =
+      'Too few voters are left for a quorum even with them, so bring back the missing pods before you remove a member';
+    return step({ kind: 'BringBackPods', namespace: settings.namespace }, { lead });
+  }
+  const gone = targets.find(
     ({ id, podOrdinal }) => raft.absentVoters.has(id) && !outside.has(id) && !isDesired(podOrdinal, facts),
   );
   if (!gone) return step(change, { lead: "Otherwise change the members with the store's own tools" });
