@@ -1,5 +1,6 @@
 import type { Finding, FindingSource } from './finding.ts';
 import { lineOf } from './message.ts';
+import { isLook } from './step.ts';
 import type { Step } from './step.ts';
 
 type Ranked = Pick<Finding, 'source'>;
@@ -48,12 +49,15 @@ export interface NextStep<Each extends Finding = Finding> {
 }
 
 /**
- * The safest step of the most important finding that has a command. A step that is only described counts if no finding has
- * one. A remark is never the next thing to do.
+ * The safest step of the most important finding that has a command. A look at a pod is the last choice among those. A step
+ * that is only described counts if no finding has one. A remark is never the next thing to do.
  */
 export function nextStep<Each extends Finding>(findings: readonly Each[]): NextStep<Each> | undefined {
   const candidates = ranked(findings).filter(({ source, steps }) => source !== 'Remark' && steps.length > 0);
-  const finding = candidates.find(({ steps }) => steps.some(hasCommand)) ?? candidates[0];
+  const finding =
+    candidates.find(({ steps }) => steps.some((each) => hasCommand(each) && !isLook(each))) ??
+    candidates.find(({ steps }) => steps.some(hasCommand)) ??
+    candidates[0];
   if (!finding) return undefined;
   const first = Math.max(finding.steps.findIndex(hasCommand), 0);
   const end = finding.steps.findIndex(({ isSequel }, index) => index > first && isSequel !== true);

@@ -1,6 +1,7 @@
 import { leastRiskOf } from './command.ts';
 import type { Command, OtherCommand, StoppingCommand } from './command.ts';
 import type { Risk, Shell } from './commands/builder.ts';
+import { lookCommands } from './commands/inspect.ts';
 
 /** One thing that a person can do. Its wording is "`condition`, `lead` COMMAND`tail`". */
 export interface Step extends Wording {
@@ -29,6 +30,11 @@ export interface Wording {
 /** `risk` raises that of the kind, if this situation makes it worse. */
 export function step(command: OtherCommand, wording: Wording, risk = leastRiskOf(command)): Step {
   return { part: 'step', command, risk, ...wording };
+}
+
+/** The step only shows more about a cause for which no remedy is known. */
+export function isLook({ command }: Step): boolean {
+  return command.kind in lookCommands;
 }
 
 /** What the stop rule says about stopping some pods. Only `diagnose/stop-verdict.ts` makes one, and a copy is not one. */

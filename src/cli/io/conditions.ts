@@ -1,6 +1,7 @@
 import { restoreFinding } from '../../api/advice/finding.ts';
 import type { FindingSource } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
+import { isLook } from '../../api/advice/step.ts';
 import { sentences } from '../../api/advice/text.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { storeArgumentsOf } from './printed-commands.ts';
@@ -33,7 +34,7 @@ export function quoteCondition(condition: Condition, { namespace, name, spec, st
   const wanted: readonly string[] = sources[origin?.type ?? ''] ?? [];
   const stored = status.findings?.find(({ source }) => wanted.includes(source));
   const finding = stored && restoreFinding(stored, { namespace, raftCluster: name });
-  if (!finding || finding.steps.length === 0) return condition.message;
+  if (!finding || finding.steps.every(isLook)) return condition.message;
   const message = sentences(
     typeof finding.state === 'string' ? finding.state.trimEnd() : finding.state,
     ...finding.steps,

@@ -31,7 +31,7 @@ export function lookAtMember(report: Report, among?: readonly string[]): Finding
 
 function lookAt({ name, podStatus }: OtherPod, namespace: string): Step {
   if (podStatus === 'Running')
-    return step({ kind: 'ShowLogTail', namespace, pod: name }, { lead: `To see what ${name} reports, run` });
+    return step({ kind: 'LookAtPod', namespace, pods: [name] }, { lead: `To see what ${name} reports, run` });
   if (podStatus === 'CrashLoopBackOff')
     return step({ kind: 'ShowPreviousLog', namespace, pods: [name] }, { lead: `To see why ${name} fails, run` });
   const wording = { lead: `To see why ${name} does not run, run` };

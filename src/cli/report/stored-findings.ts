@@ -1,6 +1,7 @@
 /** The findings behind the conditions and rows of a RaftCluster's status. */
 import { restoreFinding } from '../../api/advice/finding.ts';
 import type { Finding, FindingSource } from '../../api/advice/finding.ts';
+import { isLook } from '../../api/advice/step.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
@@ -17,7 +18,12 @@ export interface StoredStatus {
 
 export function storedFindings({ namespace, name, spec, status }: StoredStatus): readonly Finding[] {
   const via = viaRaftCluster(storeArgumentsOf(spec));
-  return (status.findings ?? []).map((each) => withVia(restoreFinding(each, { namespace, raftCluster: name }), via));
+  return (
+    (status.findings ?? [])
+      .map((each) => withVia(restoreFinding(each, { namespace, raftCluster: name }), via))
+      // The plugin knows more about the pods, and chooses the one to look at itself.
+      .map((finding) => ({ ...finding, steps: finding.steps.filter((each) => !isLook(each)) }))
+  );
 }
 
 /** The finding of this source, and on this subject if there is one. */

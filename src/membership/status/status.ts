@@ -10,6 +10,7 @@ import { disksAfter } from '../assess/storage.ts';
 import { dataPolicyOf } from '../data/policies.ts';
 import { removalAccessError } from '../diagnose/conditions/health.ts';
 import { diagnose } from '../diagnose/diagnose.ts';
+import { withLook } from '../diagnose/pods/looks.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import { knownMembers, matchesEntry, nameOf, podOfMember } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
@@ -64,7 +65,7 @@ export function renderStatus(
     ...disksAfter(context),
     ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
     ...recordsAfter(context),
-    ...storedFindings(diagnosis.findings),
+    ...storedFindings(diagnosis.findings.map((finding) => withLook(finding, { ...assessed, context }))),
     conditions: renderConditions(diagnosis, context),
   };
 }

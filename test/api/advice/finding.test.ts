@@ -4,6 +4,7 @@ import { evidenceOf, findingOf, restoreFinding } from '../../../src/api/advice/f
 import type { Finding } from '../../../src/api/advice/finding.ts';
 import { diagnosed, render } from '../../../src/api/advice/message.ts';
 import { nextStep, ranked } from '../../../src/api/advice/ranking.ts';
+import { step } from '../../../src/api/advice/step.ts';
 import type { Step } from '../../../src/api/advice/step.ts';
 import { evidence, sentences, text } from '../../../src/api/advice/text.ts';
 import type { StoredFinding } from '../../../src/api/status-findings.ts';
@@ -89,6 +90,12 @@ describe('the ranking', () => {
     const both = [describing('a'), describing('b', { isSequel: true })];
     expect(nextStep([finding('Member', ...both)])?.steps).toEqual(both);
     expect(nextStep([finding('Member', ...both, describing('c'), ...both)])?.steps).toEqual(both);
+  });
+
+  test('looks at a pod only if no finding has another command', () => {
+    const look = finding('QuorumLost', step({ kind: 'LookAtPod', namespace: 'db', pods: ['a'] }, { lead: 'Run' }));
+    const member = finding('Member', describing('b'));
+    expect([nextStep([look, member])?.finding, nextStep([look])?.finding]).toEqual([member, look]);
   });
 
   test('has no next step if no finding has one', () => expect(nextStep([finding('QuorumLost')])).toBeUndefined());

@@ -3,18 +3,31 @@ import { z } from 'zod';
 import { stored } from './builder.ts';
 import { named, stepNames } from './names.ts';
 
+const describeStatefulSet = stored(
+  'Reads',
+  named('namespace', 'statefulSet'),
+  ({ namespace, statefulSet }, { kubectl }) => kubectl`describe statefulset ${statefulSet} -n ${namespace}`,
+);
+
+/** For a cause without a known remedy. Any other step says more. */
+export const lookCommands = {
+  LookAtPod: stored(
+    'Reads',
+    named('namespace', 'pods'),
+    ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} --tail=50`,
+  ),
+  LookAtStatefulSet: describeStatefulSet,
+} as const;
+
 /** Steps that only read. */
 export const inspectCommands = {
+  ...lookCommands,
   DescribePod: stored(
     'Reads',
     named('namespace', 'pods'),
     ({ namespace, pods }, { kubectl }) => kubectl`describe pod ${pods} -n ${namespace}`,
   ),
-  DescribeStatefulSet: stored(
-    'Reads',
-    named('namespace', 'statefulSet'),
-    ({ namespace, statefulSet }, { kubectl }) => kubectl`describe statefulset ${statefulSet} -n ${namespace}`,
-  ),
+  DescribeStatefulSet: describeStatefulSet,
   DescribeRaftCluster: stored(
     'Reads',
     named('namespace', 'raftCluster'),

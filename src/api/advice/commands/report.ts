@@ -32,10 +32,6 @@ const described = () => undefined;
 
 /** Steps that only the plugin's report on a store offers. No status holds them. */
 export const reportCommands = {
-  ShowLogTail: local<OfPod>(
-    'Reads',
-    ({ namespace, pod }, { kubectl }) => kubectl`logs -n ${namespace} ${pod} --tail=50`,
-  ),
   ShowContainerLog: local<OfContainer & { readonly isPrevious: boolean }>(
     'Reads',
     ({ namespace, pod, container, isPrevious }, { kubectl }) =>

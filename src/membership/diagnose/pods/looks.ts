@@ -1,0 +1,43 @@
+import type { Finding } from '../../../api/advice/finding.ts';
+import { step } from '../../../api/advice/step.ts';
+import type { Step } from '../../../api/advice/step.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import type { Context } from '../../state/context.ts';
+import { desiredPods } from '../../views/not-running.ts';
+import { setNameOf } from './not-running.ts';
+
+/** These end by themselves, or were asked for. */
+const needNoUser: ReadonlySet<string> = new Set(['Leaving', 'RejoinDelay', 'Hibernating']);
+
+/** Gives a finding on quorum, a pod or a kept member for which no remedy is known the step that shows more. */
+export function withLook(finding: Finding, cluster: ClusterAssessment): Finding {
+  if (finding.steps.length > 0 || needNoUser.has(finding.cause)) return finding;
+  return {
+    ...finding,
+    steps: podsToLookAt(finding, cluster)
+      .slice(0, 1)
+      .map((pod) => lookAt(pod, cluster.context)),
+  };
+}
+
+function podsToLookAt({ source, subjects }: Finding, { context, assessments }: ClusterAssessment): readonly string[] {
+  if (source === 'Membership' || source === 'Pod') return subjects;
+  if (source === 'Member') {
+    return assessments
+      .filter(({ target: { name, id }, refusal }) => refusal.verdict === 'Keep' && subjects.includes(name || id))
+      .map(({ target }) => target.pod)
+      .filter((pod) => pod !== undefined);
+  }
+  if (source !== 'QuorumLost' && source !== 'QuorumUnknown' && source !== 'StoreAlarm') return [];
+  const pods = desiredPods(context);
+  return [...pods.filter((pod) => context.raft.views.every((each) => each.pod !== pod)), ...pods];
+}
+
+function lookAt(pod: string, { facts, settings: { namespace } }: Context): Step {
+  return typeof facts.pods.get(pod) === 'object'
+    ? step({ kind: 'LookAtPod', namespace, pods: [pod] }, { lead: `To see what ${pod} reports, run` })
+    : step(
+        { kind: 'LookAtStatefulSet', namespace, statefulSet: setNameOf(pod) },
+        { lead: `To see why ${pod} does not run, run` },
+      );
+}
