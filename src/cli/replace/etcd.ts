@@ -80,7 +80,7 @@ function alarmObjection(subject: Subject): Objection | undefined {
     ({ name, members }) =>
       name === 'CORRUPT' && members.length === 1 && subject.members.some(({ id }) => id === members[0]),
   );
-  const remedy = alarmAdvice(alarms, subject.cluster.context.settings);
+  const remedy = alarmAdvice(alarms, subject.cluster.context.settings, false);
   return isOwn ? undefined : unsafe(text`Replacing ${subject.pod.name} does not clear this alarm. ${remedy}`);
 }
 

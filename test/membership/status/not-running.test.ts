@@ -135,8 +135,11 @@ test('a silent leader that only one of two responding voters has given up is no 
 });
 
 describe('a majority that hangs', () => {
-  const hung = (world: Cluster, isReady: boolean) =>
-    down(world, { ready: isReady }, 'arc-1', 'arc-2').hangs('arc-1', 'arc-2');
+  const hung = (world: Cluster, isReady: boolean) => {
+    // The operator reads a pod's storage only before it stops that pod itself.
+    world.storage.set('arc-1', undefined).set('arc-2', undefined);
+    return down(world, { ready: isReady }, 'arc-1', 'arc-2').hangs('arc-1', 'arc-2');
+  };
 
   test('is a lost quorum if its pods are not Ready, and the other voter has no leader', () =>
     expect(ready(hung(known().leader(undefined), false))).toMatch(
@@ -160,6 +163,24 @@ describe('a majority that hangs', () => {
       .pod('arc-0', { ready: isFirstReady });
     for (const ordinal of [1, 2]) world.pvcs.set(`data-arc-${ordinal}`, { createdAt: 0 });
     expect(/kubectl delete pod (.*?) -n db/.exec(ready(world))?.[1]).toBe(pods);
+  });
+
+  test.each<[string, Partial<PodFacts>, readonly string[], string | undefined]>([
+    ['is on an emptyDir', { hasEmptyDir: true, hasDataOutsidePvcs: true }, ['arc-1', 'arc-2'], undefined],
+    ['may be on an emptyDir', { hasEmptyDir: true }, ['arc-1', 'arc-2'], undefined],
+    ['is on an emptyDir in one pod', { hasEmptyDir: true, hasDataOutsidePvcs: true }, ['arc-1'], 'arc-2'],
+  ])('is not deleted for its PVC of backups if its data %s', (_, facts, affected, deleted) => {
+    const world = hung(known().leader(undefined), false).set('arc', {
+      revision: 'old',
+      claims: ['backup'],
+      isParallel: true,
+    });
+    for (const pod of ['arc-1', 'arc-2']) world.pvcs.set(`backup-${pod}`, { createdAt: 0 });
+    for (const pod of affected) world.pod(pod, { ready: false, ...facts });
+    expect(/kubectl delete pod (.*?) -n db/.exec(ready(world))?.[1]).toBe(deleted);
+    expect(world.status.findings?.[0]?.steps?.map(({ kind }) => kind)).toEqual(
+      deleted === undefined ? ['ShowLog'] : ['DeletePods', 'ShowLog'],
+    );
   });
 
   test('proves nothing if no voter responds', () =>

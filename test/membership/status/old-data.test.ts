@@ -272,3 +272,8 @@ test('a removal keeps its pod although another replica has dropped the member fr
   world.status = { ...world.status, members: world.status.members?.filter((member) => member.id !== id) ?? [] };
   expect(world.notMember('etcd-3').reconcile().status.removals).toMatchObject([{ member: id, pod: 'etcd-3' }]);
 });
+
+test('no PVC is named for deletion while the voters that hold its data are stopping', () =>
+  expect(absentee(scaledBackUp().terminating('etcd-1').terminating('etcd-2'))).toMatch(
+    /^OldData: [^`]* Back the volume up before you replace it/,
+  ));

@@ -49,6 +49,12 @@ describe('a pod whose member was removed', () => {
     expect(absenteeIn(world)?.message).toMatch(/That may lose data\. .*it has no PVC/);
   });
 
+  test('is not advised to restart if it has no PVC, and no quorum is verified', () => {
+    const world = returned().responds('arc-4', removedItself).leader(undefined);
+    world.storage.set('arc-4', withoutPvc);
+    expect(absenteeIn(world)?.message).toMatch(/^[^`]*Back that up first\.$/);
+  });
+
   test('keeps its volume if it is still listed', () => {
     const world = natsCluster(5).responds('arc-4', removedItself);
     expect(world.reconcile().status.members?.at(-1)?.message).toContain('after a removal or a storage failure');

@@ -6,7 +6,7 @@ import type { Alarm } from '../../model/evidence.ts';
 import type { Settings } from '../../model/settings.ts';
 
 /** The state, cause and remedy of each of etcd's alarms. `hasReplacement`: the caller adds the step for a corrupt member. */
-export function alarmAdvice(alarms: readonly Alarm[], { namespace }: Settings, hasReplacement = false): Message {
+export function alarmAdvice(alarms: readonly Alarm[], { namespace }: Settings, hasReplacement: boolean): Message {
   return sentences(
     ...alarms.map(({ name, members }) => {
       const where = members.length > 0 ? ` on member ${members.join(', ')}` : '';

@@ -24,7 +24,10 @@ function podsToLookAt({ source, subjects }: Finding, { context, assessments }: C
   if (source === 'Membership' || source === 'Pod') return subjects;
   if (source === 'Member') {
     return assessments
-      .filter(({ target: { name, id }, refusal }) => refusal.verdict === 'Keep' && subjects.includes(name || id))
+      .filter(
+        ({ target: { name, id }, refusal }) =>
+          refusal.verdict === 'Keep' && [name, id].some((each) => subjects.includes(each)),
+      )
       .map(({ target }) => target.pod)
       .filter((pod) => pod !== undefined);
   }

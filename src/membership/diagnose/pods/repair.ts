@@ -1,19 +1,17 @@
 import { diagnosed } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
-import { step, stoppingStep } from '../../../api/advice/step.ts';
+import { step } from '../../../api/advice/step.ts';
 import type { Step, Wording } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
-import type { Facts } from '../../model/observation.ts';
 import { crashLoop, nodeLost, unschedulable } from '../../model/pod-problem.ts';
 import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { failureOf, whyNotRunning } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
-import { keepsVolumes, pvcsOfPod } from '../../views/volumes.ts';
-import { stopVerdict } from '../stop-verdict.ts';
+import { judgedStep, stopVerdict } from '../stop-verdict.ts';
 import { crashAdvice, crashOf, detailsStep, notRunningAdvice, setNameOf } from './not-running.ts';
 
 /** Neither a crash nor a pod without a node shows that the data is gone, so the advice is conditional. */
@@ -88,15 +86,19 @@ function restartStep(pod: string, wording: Wording, { settings: { namespace } }:
 }
 
 /**
- * For voters that hang without a quorum, which `kubectl raft restart` needs. Names only pods that have a PVC, and that their
+ * For voters that hang without a quorum, which `kubectl raft restart` needs. Names only pods that keep their data, and that their
  * StatefulSet would recreate as they are: under OrderedReady, none above a pod that is not Ready.
  */
 export function unhangStep(hung: readonly string[], cluster: ClusterAssessment): Step | undefined {
   const { context } = cluster;
   const { facts } = context;
+  const keepsData = (pod: string) => {
+    const verdict = stopVerdict({ pods: [pod] }, cluster);
+    return verdict !== undefined && verdict.loss === undefined;
+  };
   // A process that refuses connections is starting or stopping.
   const pods = hung.filter(
-    (pod) => failureOf(pod, context) === 'timeout' && hasLastingPvcs(pod, facts) && wouldBeRecreated(pod, facts),
+    (pod) => failureOf(pod, context) === 'timeout' && keepsData(pod) && wouldBeRecreated(pod, facts),
   );
   const tail = '. That erases any data that is not on a PVC.';
   return pods.length > 0
@@ -107,16 +109,9 @@ export function unhangStep(hung: readonly string[], cluster: ClusterAssessment):
 /** Undefined if the stop rule forbids the advice. */
 export function deletePodsStep(pods: string[], wording: Wording, cluster: ClusterAssessment): Step | undefined {
   const { context } = cluster;
-  const verdict = stopVerdict({ pods }, cluster);
   const overrides = guardedAmong({ pods }, context);
   const command = { kind: 'DeletePods', namespace: context.settings.namespace, pods, overrides } as const;
-  return verdict && stoppingStep(command, wording, verdict);
-}
-
-/** Without the disruption guard's watch, the PVCs that were read for this outage decide. */
-function hasLastingPvcs(pod: string, facts: Facts): boolean {
-  const pvcs = pvcsOfPod(pod, facts).map((name) => facts.pvcs?.get(name));
-  return keepsVolumes(pod, facts) ?? pvcs.every((pvc) => typeof pvc === 'object' && pvc.isDeleting !== true);
+  return judgedStep(command, wording, cluster);
 }
 
 /** An outdated pod would return with a template that may be the cause of the outage. */
