@@ -133,7 +133,7 @@ export const unbrokenDelayDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/diagnose/conditions/members-sync.ts',
-        find: ' ?? describeDepartures(departing(findings))',
+        find: ' ?? describeDepartures(departing(results))',
         replace: '',
       },
     ],
