@@ -26,6 +26,12 @@ test('a healthy store has no findings, with or without the guard', () => {
   expect(guarded().reconcile().status).not.toHaveProperty('findings');
 });
 
+test('a crash-looping pod is the finding of its member, with a step for that pod', () => {
+  const { findings } = stop(cluster().set('arc').voters(3), 'arc-1', crashing).reconcile().status;
+  const member = findings?.find(({ source }) => source === 'Member');
+  expect([member?.subjects, member?.steps?.[0]]).toMatchObject([['arc-1'], { risk: 'Reads', pods: ['arc-1'] }]);
+});
+
 test('without a leader, the finding on quorum comes first and stands for all pods', () => {
   const found = findingsAfter((world) => stop(stop(world.leader(undefined), 'arc-1', crashing), 'arc-2', crashing));
   expect(found[0]).toBe('QuorumLost');
