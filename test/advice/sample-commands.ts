@@ -1,0 +1,83 @@
+/** A command of every kind. A new kind is included by itself, and only a new name needs a sample. */
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+
+import type { Command, CommandKind } from '../../src/api/advice/command.ts';
+
+const folder = join(import.meta.dirname, '../../src/api/advice/commands');
+
+const modules = await Promise.all(globSync(`${folder}/**/*.ts`).map(async (path) => (await import(path)) as object));
+
+/** With a repeat for a kind that two tables define. */
+export const kinds = modules
+  .flatMap((module) => Object.entries<object>({ ...module }))
+  .flatMap(([name, table]) => (name.endsWith('Commands') ? Object.keys(table) : [])) as readonly CommandKind[];
+
+export const sampleNamespace = 'paste';
+
+/** With its switches off and on. `suffix` ends each name that comes from a cluster, a store or a user. */
+export function samplesOf(kind: CommandKind, suffix = ''): readonly Command[] {
+  return [false, true].map((isOn) => {
+    const names: Readonly<Record<string, unknown>> = { ...namesWith(suffix, isOn), ...special[kind], kind };
+    return new Proxy(names, {
+      get(_, name: string) {
+        if (name in names) return names[name];
+        if (/^(is|has|needs)[A-Z]/.test(name)) return isOn;
+        throw new Error(`${kind} needs a sample of "${name}" in test/advice/sample-commands.ts`);
+      },
+    }) as unknown as Command;
+  });
+}
+
+/** For a kind whose name means something else than usual. */
+const special: Partial<Record<CommandKind, object>> = {};
+
+function namesWith(suffix: string, isOn: boolean) {
+  const named = (name: string) => name + suffix;
+  const place = { namespace: named(sampleNamespace), pod: named('db-1'), container: named('store') };
+  const login = { user: named('root'), secret: named('login'), key: named('password') };
+  const files = { cacert: named('/tls/ca.crt') };
+  return {
+    ...place,
+    raftCluster: named('db'),
+    statefulSet: named('db'),
+    deployment: named('operator'),
+    pods: [named('db-1')],
+    pvc: named('data-db-1'),
+    pvcs: [named('data-db-1'), named('wal-db-1')],
+    pvcReferences: [named('pvc/data-db-1')],
+    overrides: isOn ? [named('db-1'), named('data-db-1')] : [],
+    volume: named('volume'),
+    secret: named('token'),
+    name: named('db-1'),
+    names: [named('db-1')],
+    member: named('8e9e05c52164694d'),
+    to: named('91bc3c398fb3c146'),
+    address: named('http://db-0.db:8200'),
+    peerUrl: named('http://db-1.db:2380'),
+    values: ['a', 'b', 'c'].map(named),
+    labelSelector: named('app=operator'),
+    target: named('sts/db'),
+    store: [named('sts/db')],
+    flags: [named('--token-secret=token')],
+    plan: named('plan'),
+    client: {
+      ...place,
+      endpoint: named('https://db-0.db:2379'),
+      files,
+      hasEndpointsVariable: isOn,
+      login: isOn ? login : undefined,
+    },
+    replicas: 3,
+    waits: isOn,
+    // The source chooses these.
+    entry: 'context',
+    folder: 'guard',
+    label: 'label',
+    login: 'token',
+    program: 'vault',
+    spec: { scaleDownGuard: 'Enforce' },
+    type: 'pod',
+    verb: ['status'],
+  };
+}
