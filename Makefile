@@ -73,7 +73,7 @@ twins: needs-all install ### Compare random failures and rollouts with and witho
 	@node test/twins/main.ts $(if $(SEEDS),--seeds='$(SEEDS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(SHOW),--show) $(if $(LIST),--list)
 
 matrix: needs-all install ### Break real stores, and check the status, alerts, screens and advice. CELLS=etcd/ runs matching cells.
-	@node test/matrix/main.ts $(if $(CELLS),--cells='$(CELLS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(filter 0,$(REPAIR)),--no-repair) $(if $(LIST),--list)
+	@node test/matrix/main.ts $(if $(CELLS),--cells='$(CELLS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(WORDING),--wording='$(WORDING)') $(if $(filter 0,$(REPAIR)),--no-repair) $(if $(LIST),--list)
 
 simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step.
 	@node test/simulation/scenarios/main.ts

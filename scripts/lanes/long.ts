@@ -62,7 +62,7 @@ const bedParts: readonly Part[] = [
   {
     name: 'matrix',
     description: 'Failures of real etcd, Vault and NATS, and of Arc: the status, alerts, screens and repairs',
-    steps: [failureMatrix('.')],
+    steps: [failureMatrix('.'), rewordedMatrix('.')],
   },
   {
     name: 'replace',
@@ -179,6 +179,16 @@ export function failureMatrix(cells: string, ...flags: readonly '--optional'[]):
     ...suite('failure matrix', 'test/matrix/main.ts', `--cells=${cells}`, ...flags),
     shown: /^Matrix: |is skipped/,
   });
+}
+
+/** The same cells, with nonsense in place of every sentence of the operator and the plugin. */
+export function rewordedMatrix(cells: string, ...flags: readonly '--optional'[]): Step {
+  const { args, ...step } = failureMatrix(cells, ...flags);
+  return {
+    ...step,
+    name: 'failure matrix: nonsense for every sentence',
+    args: [...args, '--wording=nonsense', '--out=dist/matrix/nonsense'],
+  };
 }
 
 function withSmokeTest(name: string, program: readonly string[], smallCase: string): LongStep {

@@ -1,8 +1,10 @@
-import { commandsOn } from '../e2e/harness/replace-member.ts';
-import { firstCommand, REPLACE } from './advice.ts';
+import type { Replacement } from '../../src/cli/replace/replacement.ts';
+import type { ReportData } from '../../src/cli/report/data.ts';
+import { shell } from '../e2e/plugin/shell.ts';
+import { type Advice, firstAdvice, isOf } from '../twins/advice.ts';
+import { statusMessages } from '../twins/raft-status.ts';
 import type { Cell, Remedy } from './cells/cell.ts';
 import type { Evidence, Finding } from './judge.ts';
-import { screenOf } from './observe.ts';
 import type { Subject } from './subject.ts';
 
 /** Seconds without a new pod until the user reads the status again, and until they give up. */
@@ -10,7 +12,8 @@ const PATIENCE = 25;
 const GIVE_UP = 75;
 /** Seconds after which a repair that keeps replacing pods has failed. */
 const LIMIT = 240;
-const ACCEPT = '--accept-data-loss';
+/** The preview changes nothing itself, but has commands that do. The user confirms the risks of a bypass. */
+const HABITS = { follows: ['PreviewReplacement'], confirms: ['BypassGuard'] } as const;
 
 export interface Repair {
   /** What the user did. */
@@ -32,7 +35,7 @@ export async function repair(subject: Subject, cell: Cell, evidence: Evidence): 
     actedAt = timeline.now;
   };
   if (remedy) {
-    if (!isAdvised(remedy, evidence.screens.raftCluster.text, evidence.samples.at(-1)?.messages ?? []))
+    if (!isAdvised(remedy, [evidence.screens.raftCluster.text, ...(evidence.samples.at(-1)?.messages ?? [])]))
       problems.push(`no advice matches ${String(remedy.advice)}`);
     await apply(remedy);
     await settle(subject);
@@ -40,28 +43,29 @@ export async function repair(subject: Subject, cell: Cell, evidence: Evidence): 
   const end = timeline.now + delay + LIMIT;
   const isPatient = () => Math.min(timeline.now - actedAt, twin.stalledFor) < delay + GIVE_UP && timeline.now < end;
   while (!subject.isHealthy && isPatient()) {
-    const { text } = await subject.during(screenOf(subject, `status ${subject.name}`));
-    timeline.track('user', 'reads', text);
-    const messages = adviceIn(subject);
-    const command = firstCommand(text, messages);
-    if (command?.includes('guard lift')) {
-      problems.push(`the advice is to lift the guard: ${command}`);
+    const findings = await read(subject);
+    const advice = firstAdvice(
+      findings.map((finding) => finding.steps),
+      HABITS,
+    );
+    if (advice && isOf(['LiftGuard'], advice)) {
+      problems.push(`the advice is to lift the guard: ${advice.line}`);
       break;
     }
-    if (command !== undefined && !steps.includes(command)) {
+    if (advice && !steps.includes(advice.line)) {
       // A command that refuses, as on a busy machine, is tried again until the limit.
-      if (await follow(subject, command)) steps.push(command);
+      if (await follow(subject, advice)) steps.push(advice.line);
       actedAt = timeline.now;
     } else if (lastRemedy && !steps.includes(lastRemedy.title) && twin.isUpdated) {
-      if (isAdvised(lastRemedy, text, messages)) await apply(lastRemedy);
+      if (isAdvised(lastRemedy, statusMessages(subject.cluster, twin.namespace))) await apply(lastRemedy);
     }
     await settle(subject);
   }
   return { steps, findings: problems.map((text) => ({ check: 'repair', text })) };
 }
 
-function isAdvised({ advice }: Remedy, screen: string, messages: readonly string[]): boolean {
-  return advice.test([screen, ...messages].join(' ').replaceAll(/\s+/g, ' '));
+function isAdvised({ advice }: Remedy, texts: readonly string[]): boolean {
+  return advice.test(texts.join(' ').replaceAll(/\s+/g, ' '));
 }
 
 /** Waits for health, as long as pods are being replaced. */
@@ -71,20 +75,31 @@ async function settle(subject: Subject): Promise<void> {
   await subject.wait(LIMIT, () => subject.isHealthy || Math.min(timeline.now - start, twin.stalledFor) >= PATIENCE);
 }
 
-/** In the order in which the user reads them. The guard matters only while it holds a rollout. */
-function adviceIn(subject: Subject): readonly string[] {
-  const { members = [], absentees = [] } = subject.cluster.view.raftClusters(subject.twin.namespace)[0]?.status ?? {};
-  const ofRollout = subject.twin.isUpdated ? undefined : subject.condition('DisruptionGuarded');
-  return [subject.condition('Ready'), ...members, ...absentees, ofRollout].flatMap((each) => each?.message ?? []);
+/** The plugin's next step, and then its other findings. The guard's matter only while it holds a rollout. */
+async function read(subject: Subject): Promise<readonly NonNullable<ReportData['nextStep']>[]> {
+  const line = `kubectl raft status ${subject.name} -n ${subject.twin.namespace} -o json`;
+  const { stdout, stderr } = await subject.during(shell(line, subject.cluster.environment));
+  // A plugin that fails, as on a busy machine, prints only its error.
+  const { summary = stderr, nextStep, findings = [] } = JSON.parse(stdout || '{}') as Partial<ReportData>;
+  subject.timeline.track(
+    'user',
+    'reads',
+    [summary, ...(nextStep?.steps ?? []).map(({ message }) => message)].join(' '),
+  );
+  const others = findings.filter(({ source }) => source !== 'DisruptionGuard' || !subject.twin.isUpdated);
+  return [...(nextStep ? [nextStep] : []), ...others];
 }
 
 /** False if the command did nothing, so that it may be tried again. */
-async function follow(subject: Subject, command: string): Promise<boolean> {
-  // The user confirms the plan of a restart, and the risks of a bypass.
-  if (!REPLACE.test(command))
-    return (await subject.run(command.replace(/kubectl raft (restart|guard bypass)/, '$& --yes'))).code === 0;
-  let preview = await subject.run(command);
+async function follow(subject: Subject, advice: Advice): Promise<boolean> {
+  if (!isOf(HABITS.follows, advice)) return (await subject.run(advice.line)).code === 0;
+  let replacement = await preview(subject, advice.line);
   // The preview cannot see what only this member has. The client has written nothing of that kind, as the judge checks.
-  if (preview.code === 1 && preview.stdout.includes(ACCEPT)) preview = await subject.run(`${command} ${ACCEPT}`);
-  return preview.code === 0 && (await subject.run(commandsOn(preview.stdout))).code === 0;
+  if (replacement?.losses) replacement = await preview(subject, `${advice.line} --accept-data-loss`);
+  return replacement?.verdict === 'healthy' && (await subject.run(replacement.commands.join(' &&\n'))).code === 0;
+}
+
+async function preview(subject: Subject, line: string): Promise<Replacement | undefined> {
+  const { stdout } = await subject.run(`${line} -o json`);
+  return stdout === '' ? undefined : (JSON.parse(stdout) as { readonly replacement: Replacement }).replacement;
 }

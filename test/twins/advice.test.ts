@@ -1,21 +1,40 @@
 import { expect, test } from '@jest/globals';
 
-import { firstAdvice } from './advice.ts';
+import type { Command } from '../../src/api/advice/command.ts';
+import { describing, site } from '../api/advice/steps.ts';
+import { firstAdvice, type Offer, offerOf, offersIn } from './advice.ts';
 
-const command = 'kubectl -n a delete pod etcd-2';
+const scale: Command = { kind: 'ScaleStatefulSet', namespace: 'db', statefulSet: 'arc', replicas: 3 };
+const line = 'kubectl scale statefulset/arc -n db --replicas=3';
+const changing = (command: Command): Offer => offerOf({ command, risk: 'Changes' });
 
-test.each([
-  [`Run \`${command}\`, or \`kubectl raft guard lift etcd\`.`, false],
-  [`If it cannot join, delete it (${command}).`, false],
-  [`To risk quorum: ${command}`, false],
-  [`Check \`kubectl logs -n a etcd-2\`. Then run \`${command}\`.`, false],
-  [`Stopping etcd-1 would lose data. Run \`${command}\`. A drain erases data.`, false],
-  [`Run \`${command}\`, which erases that data.`, true],
-  [`To risk losing quorum and data, run \`${command}\`.`, true],
-])('%s', (message, losesData) => {
-  expect(firstAdvice(['No command.', message, 'Run `kubectl scale`.'])).toEqual({ command, losesData });
+test('a step that only reads, undoes an override or does not use kubectl is not advice', () => {
+  const offers = [
+    offerOf(describing('a')),
+    changing({ kind: 'RestoreGuard', ...site }),
+    changing({ kind: 'RevertTemplate', statefulSet: 'arc' }),
+    changing({ kind: 'PromoteEtcdLearner', member: '1' }),
+  ];
+  expect(firstAdvice([offers])).toBeUndefined();
+  expect(firstAdvice([offers, [...offers, changing(scale)]])).toEqual({ kind: scale.kind, line, losesData: false });
 });
 
-test('a command that only reads, or undoes an override, is not advice', () => {
-  expect(firstAdvice(['See `kubectl raft status etcd`.', 'Run `kubectl raft guard restore etcd`.'])).toBeUndefined();
+test('advice includes the steps that complete it, with their risk, and confirms a restart', () => {
+  const restart = changing({ kind: 'RestartAll', namespace: 'db', statefulSet: 'arc' });
+  expect(firstAdvice([[restart, offerOf({ command: scale, risk: 'MayLoseData', isSequel: true }), restart]])).toEqual({
+    kind: 'RestartAll',
+    line: `kubectl raft restart sts/arc -n db --yes && ${line}`,
+    losesData: true,
+  });
+});
+
+test('a user may follow a step that reads, and confirm another prompt', () => {
+  expect(firstAdvice([[offerOf(describing('a'))]], { follows: ['DescribePod'] })?.kind).toBe('DescribePod');
+  expect(firstAdvice([[changing(scale)]], { confirms: [scale.kind] })?.line).toBe(`${line} --yes`);
+});
+
+test('a refusal offers the known commands that it shows, in its order', () => {
+  const known: readonly Command[] = [{ kind: 'Resume', ...site }, { ...scale, replicas: 2 }, scale];
+  const refusal = `Not \`kubectl delete pod a\`, but \`${line}\` or \`kubectl raft resume arc -n db\`.`;
+  expect(offersIn(refusal, known).map(({ kind }) => kind)).toEqual([scale.kind, 'Resume']);
 });

@@ -1,26 +1,72 @@
+/** Chooses what a user runs. Steps are data, so no sentence is read. */
+import { commandLine, leastRiskOf } from '../../src/api/advice/command.ts';
+import type { Command, CommandKind } from '../../src/api/advice/command.ts';
+import { plainShell } from '../../src/api/advice/commands/builder.ts';
+import type { Step } from '../../src/api/advice/step.ts';
+import type { StepData } from '../../src/cli/report/data.ts';
+
+/** A step, as in the plugin's JSON. */
+export type Offer = Pick<StepData, 'kind' | 'risk' | 'isSequel' | 'command'>;
+
 export interface Advice {
-  readonly command: string;
-  /** The sentence with the command says that it loses data. */
+  readonly kind: string;
+  /** For a shell, with the steps that complete it. */
+  readonly line: string;
   readonly losesData: boolean;
 }
 
-/** In backticks, in parentheses, or after a colon at the end of the message. */
-const COMMAND = /`(kubectl [^`]+)`|\(((?:kubectl|echo) [^()]+)\)|: (kubectl [^`]+)$/g;
-const READ_ONLY = /^kubectl (-n \S+ )?(get|describe|logs|rollout status|raft (status|check|scan))\b/;
-/** The status offers this as soon as the guard is lifted. Running it would cancel the previous command. */
-const UNDO = /^kubectl raft guard restore\b/;
-const DATA_LOSS = /\b(los(e|es|ing)|eras(e|es|ing)|empt(y|ies))\b.*\b(data|volume|writes|messages)\b|\bdata loss\b/i;
+export function offerOf({ command, risk, isSequel }: Pick<Step, 'command' | 'risk' | 'isSequel'>): Offer {
+  const line = commandLine(command, plainShell);
+  return { kind: command.kind, risk, isSequel, ...(line !== undefined && { command: line }) };
+}
 
-/** The first command in these messages that changes something. */
-export function firstAdvice(messages: readonly string[]): Advice | undefined {
-  for (const message of messages) {
-    for (const match of message.matchAll(COMMAND)) {
-      const command = match[1] ?? match[2] ?? match[3] ?? '';
-      if (READ_ONLY.test(command) || UNDO.test(command)) continue;
-      const before = message.slice(0, match.index).split('. ').at(-1);
-      const [after] = message.slice(match.index + match[0].length).split('. ');
-      return { command, losesData: DATA_LOSS.test(`${before} ${after}`) };
-    }
+const restarts: readonly CommandKind[] = ['RestartAll', 'RestartOutdated', 'RestartPods', 'RestartProtectedPod'];
+
+interface Habits {
+  /** The kinds that this user follows although they only read. */
+  readonly follows?: readonly CommandKind[];
+  /** The kinds whose prompt this user confirms, besides restarts. */
+  readonly confirms?: readonly CommandKind[];
+}
+
+/** The first step that changes something with kubectl. `findings` has the steps of each. */
+export function firstAdvice(
+  findings: readonly (readonly Offer[])[],
+  { follows = [], confirms = [] }: Habits = {},
+): Advice | undefined {
+  for (const offers of findings) {
+    // The status offers to restore the guard as soon as it is lifted. That would cancel the previous step.
+    const first = offers.find(
+      (offer) =>
+        usesKubectl(offer) && !isOf(['RestoreGuard'], offer) && (offer.risk !== 'Reads' || isOf(follows, offer)),
+    );
+    if (!first) continue;
+    const later = offers.slice(offers.indexOf(first) + 1);
+    const end = later.findIndex(({ isSequel }) => isSequel !== true);
+    const sequels = later
+      .slice(0, end === -1 ? undefined : end)
+      .filter((each) => usesKubectl(each) && each.risk !== 'Reads');
+    const steps = [first, ...sequels];
+    const lines = steps.map((step) => `${step.command}${isOf([...restarts, ...confirms], step) ? ' --yes' : ''}`);
+    return { kind: first.kind, line: lines.join(' && '), losesData: steps.some(({ risk }) => risk === 'MayLoseData') };
   }
   return undefined;
+}
+
+/** A refusal is only text. The user knows the commands that it could offer, and finds those that it shows, in its order. */
+export function offersIn(refusal: string, known: readonly Command[]): readonly Offer[] {
+  const positionOf = ({ command }: Offer) => refusal.indexOf(`\`${command}\``);
+  return known
+    .map((command) => offerOf({ command, risk: leastRiskOf(command) }))
+    .filter((offer) => positionOf(offer) >= 0)
+    .toSorted((a, b) => positionOf(a) - positionOf(b));
+}
+
+export function isOf(kinds: readonly CommandKind[], { kind }: Pick<Offer, 'kind'>): boolean {
+  return kinds.some((each) => each === kind);
+}
+
+/** The users have no client of a store. */
+function usesKubectl({ command = '' }: Offer): boolean {
+  return command.startsWith('kubectl ');
 }

@@ -1,3 +1,4 @@
+import type { StoredFinding } from '../../src/api/status-findings.ts';
 import type { KubeClient } from '../testbed/kube-client.ts';
 import type { KubeObject } from '../testbed/kube-object.ts';
 import { watch } from '../testbed/kube-watch.ts';
@@ -29,6 +30,7 @@ interface RaftCluster extends KubeObject {
     readonly conditions?: readonly Condition[];
     readonly members?: readonly { readonly message?: string }[];
     readonly disruptionGuard?: { readonly rollouts?: readonly { readonly bypassRisk?: string }[] };
+    readonly findings?: readonly StoredFinding[];
     readonly absentees?: readonly { readonly message?: string }[];
   };
 }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { isOf } from './advice.ts';
 import type { Cluster } from './cluster.ts';
 import { describeAction, endOf, type History, type Step } from './history.ts';
 import { judge, type Judgement, type Outcome } from './judge/judge.ts';
@@ -84,7 +85,8 @@ export class Lockstep {
       observer.tick(steps);
       recordChanges(this.#cluster, observer.twin, this.#timeline);
     }
-    if (this.#user.tick()?.startsWith('kubectl raft guard lift')) this.#noteOverride();
+    const advice = this.#user.tick();
+    if (advice && isOf(['LiftGuard'], advice)) this.#noteOverride();
     await this.#plainUser.tick();
   }
 

@@ -1,3 +1,5 @@
+import { restoreFinding } from '../../src/api/advice/finding.ts';
+import type { Finding } from '../../src/api/advice/finding.ts';
 import { KubeResponseError } from '../testbed/kube-response-error.ts';
 import type { Condition } from './cluster-view.ts';
 import type { Cluster } from './cluster.ts';
@@ -11,6 +13,13 @@ export function conditionsOf({ view }: Cluster, namespace: string): readonly Con
 export function statusMessages(cluster: Cluster, namespace: string): readonly string[] {
   const { members = [], absentees = [] } = cluster.view.raftClusters(namespace)[0]?.status ?? {};
   return [...conditionsOf(cluster, namespace), ...members, ...absentees].flatMap(({ message }) => message ?? []);
+}
+
+/** The most important first. */
+export function findingsOf({ view }: Cluster, namespace: string): readonly Finding[] {
+  const [cluster] = view.raftClusters(namespace);
+  const site = { namespace, raftCluster: cluster?.metadata.name ?? '' };
+  return (cluster?.status?.findings ?? []).map((stored) => restoreFinding(stored, site));
 }
 
 /** The status's warning against handing a rollout to Kubernetes. */

@@ -12,7 +12,7 @@ import { Failures } from './failures.ts';
 import type { Action } from './history.ts';
 import { manifestsOf } from './manifests.ts';
 import { Pipeline } from './pipeline.ts';
-import { guardEnforced, statusMessages } from './raft-status.ts';
+import { guardEnforced } from './raft-status.ts';
 import { endpointsAmong } from './service.ts';
 import { isStatefulSet } from './stateful-set.ts';
 import type { Site, Store } from './stores/store.ts';
@@ -88,9 +88,9 @@ export class Twin<S extends Store = Store> {
     return Math.min(this.stalledFor, this.#timeline.now - this.#activity.at);
   }
 
-  /** In the order in which a user reads them. */
-  get messages(): readonly string[] {
-    return [this.#refusal ?? '', ...statusMessages(this.#cluster, this.namespace)];
+  /** Why the last commit has not been applied. */
+  get refusal(): string | undefined {
+    return this.#refusal;
   }
 
   async start(): Promise<void> {

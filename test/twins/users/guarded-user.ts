@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 
+import type { Command } from '../../../src/api/advice/command.ts';
 import type { Managed } from '../../testbed/processes.ts';
-import { firstAdvice } from '../advice.ts';
+import { type Advice, firstAdvice, offerOf, offersIn } from '../advice.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Step } from '../history.ts';
+import { findingsOf } from '../raft-status.ts';
 import type { Timeline } from '../timeline.ts';
 import type { Twin } from '../twin.ts';
 import { isStuck, PATIENCE, PAUSE } from './patience.ts';
@@ -42,13 +44,15 @@ export class GuardedUser {
     return this.#running ? 0 : this.#timeline.now - this.#actedAt;
   }
 
-  /** Returns the command that the user starts in this second. */
-  tick(): string | undefined {
+  /** Returns the advice that the user starts to follow in this second. */
+  tick(): Advice | undefined {
     if (Math.min(this.#twin.quietFor, this.#timeline.now - this.#actedAt) > COMMAND_PATIENCE) this.interrupt();
     if (this.#running) return undefined;
-    const command = this.#takePlanned() ?? this.#takeAdvice();
+    const planned = this.#takePlanned();
+    const advice = planned === undefined ? this.#takeAdvice() : undefined;
+    const command = planned ?? advice?.line;
     if (command !== undefined) void this.#run(command);
-    return command;
+    return advice;
   }
 
   interrupt(): void {
@@ -64,20 +68,47 @@ export class GuardedUser {
     return `kubectl raft ${step.do} ${site.setup.store.name} -n ${namespace}`;
   }
 
-  #takeAdvice(): string | undefined {
+  #takeAdvice(): Advice | undefined {
     const twin = this.#twin;
     if (this.#timeline.now < this.#waitsUntil || !isStuck(twin) || this.idleFor < PAUSE) return undefined;
-    const advice = firstAdvice([this.#refusal, ...twin.messages]);
+    const advice = this.#read();
     this.#refusal = '';
     if (!advice || advice.losesData) {
-      this.#timeline.track('user', advice ? 'declines' : 'finds', advice?.command ?? 'no command');
+      this.#timeline.track('user', advice ? 'declines' : 'finds', advice?.line ?? 'no command');
       return undefined;
     }
-    const attempt = `${twin.commits} ${advice.command}`;
+    const attempt = `${twin.commits} ${advice.line}`;
     if (this.#tried.has(attempt)) return undefined;
     this.#tried.add(attempt);
     this.steppedInAt = this.#timeline.now;
-    return advice.command;
+    return advice;
+  }
+
+  /** A refusal comes first, and then the guard, because the user is waiting for a change. */
+  #read(): Advice | undefined {
+    const findings = findingsOf(this.#cluster, this.#twin.namespace);
+    const ofGuard = findings.filter(({ source }) => source === 'DisruptionGuard');
+    const refusals = `${this.#refusal} ${this.#twin.refusal ?? ''}`;
+    const ofStatus = [...ofGuard, ...findings].map(({ steps }) => steps.map(offerOf));
+    return firstAdvice([offersIn(refusals, this.#waysPastRefusals()), ...ofStatus]);
+  }
+
+  /** What the policies offer for the requests of a history: a scale-down, and the deletion of a pod. */
+  #waysPastRefusals(): readonly Command[] {
+    const { namespace, site } = this.#twin;
+    const { view } = this.#cluster;
+    const names = { namespace, raftCluster: site.setup.store.name, replicas: site.desired().replicas };
+    const pods = view.pods(namespace).map(({ metadata }) => metadata.name);
+    return [
+      { kind: 'ScaleRaftCluster', ...names },
+      { kind: 'DisableScaleDownGuard', ...names },
+      ...view
+        .sets(namespace)
+        .flatMap(({ metadata: { name: statefulSet } }): Command[] => [
+          { kind: 'ScaleStatefulSet', ...names, statefulSet },
+          ...pods.map((pod): Command => ({ kind: 'RestartProtectedPod', namespace, statefulSet, pod })),
+        ]),
+    ];
   }
 
   async #run(command: string): Promise<void> {
@@ -85,8 +116,8 @@ export class GuardedUser {
     this.commands.push(command);
     this.#timeline.note('user', `runs: ${command}`);
     this.#actedAt = this.#timeline.now;
-    // The user confirms the plan of a restart. Bash executes the last command in its own process, so a signal reaches it.
-    const args = ['-c', command.replace('kubectl raft restart', '$& --yes')];
+    // Bash executes the last command in its own process, so a signal reaches it.
+    const args = ['-c', command];
     const log = bed.run.file(`${this.#twin.namespace}-command-${this.commands.length}.log`);
     this.#running = bed.processes.start({ name: command, file: 'bash', args, env: environment, log });
     const { code } = await this.#running.exited;

@@ -14,7 +14,7 @@ const retain = JSON.stringify({ spec: { persistentVolumeClaimRetentionPolicy: { 
 
 /** Steps that only a refusal by an admission policy offers. The risk of an override is that of the request that it admits. */
 export const policyCommands = {
-  DisableScaleDownGuard: patching('MayLoseData', { spec: { scaleDownGuard: 'Off' } }),
+  DisableScaleDownGuard: patching('MayLoseQuorum', { spec: { scaleDownGuard: 'Off' } }),
   DisableDeletionGuard: patching('MayLoseData', { spec: { deletionGuard: null } }),
   AllowRaftClusterDeletion: patching('MayLoseData', { spec: { deletionGuard: { raftCluster: false } } }),
   Hibernate: patching('MayLoseData', {
