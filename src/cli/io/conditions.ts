@@ -2,8 +2,9 @@ import { restoreFinding } from '../../api/advice/finding.ts';
 import type { FindingSource } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { isLook } from '../../api/advice/step.ts';
-import { sentences } from '../../api/advice/text.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { StoredFinding } from '../../api/status-findings.ts';
 import { storeArgumentsOf } from './printed-commands.ts';
 import { reaching, viaRaftCluster } from './steps.ts';
 
@@ -28,24 +29,31 @@ const sources: Readonly<Record<string, readonly FindingSource[]>> = {
   DisruptionGuarded: ['DisruptionGuard'],
 };
 
-/** What the operator says in a condition, with the steps of its finding. An older operator reports no finding, and so no step. */
+/** What the operator says in a condition, with the steps of its findings. An older operator reports none, and so no step. */
 export function quoteCondition(condition: Condition, { namespace, name, spec, status }: Quoted): Message {
-  const origin = condition.type === 'Ready' ? originOf(condition, status) : condition;
-  const wanted: readonly string[] = sources[origin?.type ?? ''] ?? [];
-  const stored = status.findings?.find(({ source }) => wanted.includes(source));
-  const finding = stored && restoreFinding(stored, { namespace, raftCluster: name });
-  if (!finding || finding.steps.every(isLook)) return condition.message;
-  const message = sentences(
-    typeof finding.state === 'string' ? finding.state.trimEnd() : finding.state,
-    ...finding.steps,
+  const findings = findingsOf(condition, status).map((stored) =>
+    restoreFinding(stored, { namespace, raftCluster: name }),
   );
-  return reaching(message, spec && viaRaftCluster(storeArgumentsOf(spec)));
+  if (findings.every(({ steps }) => steps.every(isLook))) return condition.message;
+  const messages = findings.map(({ source, subjects: [subject], state, steps }) => {
+    const isOfOne = subject !== undefined && (source === 'Membership' || source === 'Member');
+    return text`${isOfOne ? `${subject}: ` : ''}${state}${sentences(...steps)}`;
+  });
+  return reaching(sentences(...messages), spec && viaRaftCluster(storeArgumentsOf(spec)));
 }
 
-/** The condition that Ready repeats. With an expired certificate, Ready gives that cause instead, and has another status. */
-function originOf(ready: Condition, { conditions = [] }: Quoted['status']): Condition | undefined {
-  return conditions.find(
-    ({ type, status, reason }) =>
-      reason === ready.reason && (type === 'Stalled' || (type === 'QuorumHealthy' && status === ready.status)),
+function findingsOf(
+  condition: Condition,
+  { conditions = [], findings = [] }: Quoted['status'],
+): readonly StoredFinding[] {
+  const origin = condition.type === 'Ready' ? conditions.find((each) => isRepeated(each, condition)) : condition;
+  if (origin) return findings.filter(({ source }) => sources[origin.type]?.some((each) => each === source));
+  return findings.filter(({ source, cause }) =>
+    condition.reason === 'MemberMissing' ? source === 'Membership' : source === 'Member' && cause === condition.reason,
   );
+}
+
+/** Whether Ready repeats this condition. With an expired certificate, Ready gives that cause instead, and has another status. */
+function isRepeated({ type, status, reason }: Condition, ready: Condition): boolean {
+  return reason === ready.reason && (type === 'Stalled' || (type === 'QuorumHealthy' && status === ready.status));
 }

@@ -1,3 +1,4 @@
+import { evidence, sentences } from '../../api/advice/text.ts';
 import { manualManager } from '../../api/manual-change.ts';
 import { createHttpClient } from '../../http/client.ts';
 import { bodyOf } from '../../kube/body.ts';
@@ -33,7 +34,8 @@ export interface Permission {
 export class Forbidden extends CommandError {
   /** `denial` is the server's message, if the cause is not a missing permission. */
   constructor(permission: Permission, denial?: string) {
-    super(denial ?? `Missing permission: ${describePermission(permission)}.`);
+    const missing = `Missing permission: ${describePermission(permission)}.`;
+    super(denial === undefined ? missing : sentences(evidence('the API server', denial)));
   }
 }
 

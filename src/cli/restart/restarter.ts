@@ -1,6 +1,6 @@
 import { render } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
-import { sentences, text } from '../../api/advice/text.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { explain } from '../../membership/diagnose/explain.ts';
 import type { EvictPod, TransferLeadership } from '../../membership/model/action.ts';
@@ -158,14 +158,15 @@ export class Restarter {
       else await session.api.evict({ namespace: session.namespace, name: pod, uid: podUid });
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;
+      const response = evidence('the API server', error.message);
       // A budget refuses, or the pod has changed.
       if ([404, 409, 429].includes(error.status ?? 0))
-        return { wait: `Pod ${pod} was not ${participle}. ${error.message}` };
+        return { wait: text`Pod ${pod} was not ${participle}. ${response}` };
       this.#isInDoubt = error.code !== 'invalid' && !refusedWith500.test(error.message);
       const outcome = this.#isInDoubt
         ? `The ${noun} of pod ${pod} has no known outcome`
         : `Pod ${pod} was not ${participle}`;
-      throw new CommandError(`${outcome}. ${error.message}`);
+      throw new CommandError(text`${outcome}. ${response}`);
     }
     this.evicted.push(pod);
     this.#transfers = 0;
@@ -181,7 +182,8 @@ export class Restarter {
     if (++this.#transfers > maxTransfers)
       throw new Refusal(`Pod ${pod} is still the leader after ${maxTransfers} attempts to transfer leadership.`);
     const { kind, message } = await store.transfer(poll, action);
-    if (kind !== 'done') return { wait: `Pod ${pod} did not transfer leadership: ${message}` };
+    if (kind !== 'done')
+      return { wait: text`Pod ${pod} did not transfer leadership: ${evidence(`pod ${pod}`, message)}` };
     log(`Transferred leadership from ${pod} to ${labelIn(poll.cluster.context.raft.configuration, action.to)}.`);
     return 'acted';
   }
