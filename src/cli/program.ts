@@ -33,7 +33,7 @@ import { version } from './commands/version.ts';
 import { verbatim } from './io/layout.ts';
 import { CommandError, exitCodes, messageOf } from './io/outcome.ts';
 import type { Verdict } from './io/outcome.ts';
-import { clusterFlags } from './io/printed-commands.ts';
+import { clusterFlags } from './io/repeated-flags.ts';
 import { addConnectionFlags, completeBooleanFlags } from './kube/connection-flags.ts';
 import { formatOf, openSession, outputs } from './kube/session.ts';
 import type { GlobalFlags, Host, Session } from './kube/session.ts';

@@ -4,7 +4,7 @@ import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import { init } from '../../src/cli/commands/init.ts';
 import type { InitFlags } from '../../src/cli/commands/init.ts';
 import { scan } from '../../src/cli/commands/scan.ts';
-import { storeArgumentsOf, storeWords } from '../../src/cli/io/printed-commands.ts';
+import { storeArgumentsOf, storeWords } from '../../src/cli/io/repeated-flags.ts';
 import { HttpServer } from '../ports/http-server.ts';
 import { certificate } from '../ports/self-signed.ts';
 import { etcd, etcdContainer, fakeCluster, metadataOf } from './fake-cluster.ts';

@@ -1,9 +1,11 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
-import { evictCommand, liftCommand } from '../../src/api/disruption-guard.ts';
-import { patchCommand } from '../../src/api/manual-change.ts';
-import { sh } from '../../src/api/shell.ts';
+import type { OtherCommand } from '../../src/api/advice/command.ts';
+import { lineOf } from '../../src/api/advice/message.ts';
+import { step } from '../../src/api/advice/step.ts';
+import type { Wording } from '../../src/api/advice/step.ts';
+import { evidence, text } from '../../src/api/advice/text.ts';
 import { verbatim } from '../../src/cli/io/layout.ts';
 import { table, Terminal } from '../../src/cli/io/terminal.ts';
 import type { Line } from '../../src/cli/io/terminal.ts';
@@ -15,33 +17,40 @@ function printed(lines: readonly Line[], isTTY = false): readonly string[] {
   return written.out.trimEnd().split('\n');
 }
 
-const commands = [
-  liftCommand('etcd', 'demo'),
-  evictCommand('etcd-0', 'demo'),
-  patchCommand('etcd', 'demo', { spec: { removal: { acceptDataLoss: ["It's (a). B, `c`"] } } }),
-  sh`kubectl scale statefulset/a.b -n demo --replicas=3; kubectl scale statefulset/c -n demo --replicas=1`,
-  'kubectl raft resume NAME',
+const commands: readonly OtherCommand[] = [
+  { kind: 'Resume', namespace: 'demo', raftCluster: 'etcd' },
+  { kind: 'EnableGuard', namespace: 'demo', raftCluster: 'etcd', spec: { note: "It's (a). B, `c`" } },
 ];
 
-test.each([
-  ['To fix it, run `%`. Then wait.', 'To fix it, run:', 'Then wait.'],
-  ['Scale back (%), then wait.', 'Scale back:', 'then wait.'],
-  ['Without the plugin: % Follow the runbook.', 'Without the plugin:', 'Follow the runbook.'],
-  ['Run %, or wait.', 'Run:', 'or wait.'],
-])('a command is alone on its line in "%s"', (message, before, after) => {
-  for (const command of commands)
-    expect(printed([message.replace('%', () => command)])).toEqual([before, `    ${command}`, `  ${after}`]);
+test.each<readonly [Wording, string, string, string]>([
+  [{ lead: 'To fix it, run' }, ' Then wait.', 'To fix it, run:', 'Then wait.'],
+  [{ lead: 'Scale back', form: 'parentheses', tail: ', then wait.' }, '', 'Scale back:', 'then wait.'],
+  [{ lead: 'By hand:', form: 'bare', tail: '' }, ' Follow the runbook.', 'By hand:', 'Follow the runbook.'],
+  [{ condition: 'If so', lead: 'run', tail: ', or wait.' }, '', 'If so, run:', 'or wait.'],
+])('a command is alone on its line with %j', (wording, rest, before, after) => {
+  for (const each of commands.map((command) => step(command, wording)))
+    expect(printed([text`${each}${rest}`])).toEqual([before, `    ${lineOf(each)}`, `  ${after}`]);
 });
 
-test.each(['Restart it with kubectl.', 'The hook runs `member remove`.', 'Cause: kubectl is too old.'])(
-  '"%s" has no command',
-  (message) => expect(printed([message])).toEqual([message]),
+test.each(['Run `kubectl delete pvc a`.', 'To start again, run: kubectl delete pvc a'])(
+  '"%s" has no command, and is in quotation marks as evidence',
+  (words) => {
+    expect(printed([words])).toEqual([words]);
+    expect(printed([text`It says ${evidence('pod a', words)}`])).toEqual([`It says "${words}"`]);
+  },
 );
+
+test('a phrase from elsewhere ends our sentence', () =>
+  expect(printed([text`It failed: ${evidence('pod a', 'connection refused')}.`])).toEqual([
+    'It failed: connection refused.',
+  ]));
 
 test('a command with the flags of the run stays one line', () => {
   const { terminal, written } = screen({ env: { COLUMNS: '30' } });
   terminal.repeatInCommands(['--context=My cluster.']);
-  terminal.error('It is down. See: kubectl logs -n demo etcd-0 --previous');
+  terminal.error(
+    text`It is down. ${step({ kind: 'ShowPreviousLog', namespace: 'demo', pods: ['etcd-0'] }, { lead: 'See' })}`,
+  );
   expect(written.err).toBe(
     "error: It is down. See:\n    kubectl '--context=My cluster.' logs -n demo etcd-0 --previous\n",
   );
@@ -90,7 +99,7 @@ test.each([
   [40, { COLUMNS: 'wide' }, 39],
 ])('a terminal of %d columns with %j has lines of %d', (columns, env, length) => {
   let out = '';
-  const stream = { isTTY: true, columns, write: (text: string) => (out += text) };
+  const stream = { isTTY: true, columns, write: (chunk: string) => (out += chunk) };
   new Terminal(stream, stream, env).print(['a '.repeat(200)]);
   expect(out.indexOf('\n')).toBe(length);
 });

@@ -107,6 +107,16 @@ test('an error does not quote an invalid kubeconfig', async () => {
   expect([code, err]).toEqual([2, expect.stringMatching(/^error: Cannot load the kubeconfig(?![^]*canary)/)]);
 });
 
+test.each([
+  [['--context=gone'], 'it has no context "gone". Run:', 'config get-contexts\n  to list the names'],
+  [[], 'it has no current-context. Run:', 'config use-context'],
+])('an incomplete kubeconfig with %j has a step', async (flags, cause, command) => {
+  const file = join(folder, 'empty');
+  writeFileSync(file, 'contexts: []\n');
+  const { err } = await plugin('scan', '--kubeconfig', file, ...flags);
+  expect(err).toContain(`${cause}\n    kubectl --kubeconfig=${file} ${command}\n`);
+});
+
 test('check accepts the Kubernetes versions that are tested', () => {
   const { oldest, newest } = supportedMinors;
   expect([`1.${oldest}`, `1.${newest}`]).toEqual([supportedVersions[0], supportedVersions.at(-1)]);

@@ -100,6 +100,12 @@ export async function run(changes: readonly Change[], { forbidden = '', isText =
   const { terminal, written } = screen({ env: {} });
   const session = { api, terminal, namespace: 'demo', output: isText ? undefined : 'json' } as unknown as Session;
   const verdict = await check(session, flags);
-  const items = isText ? [] : (JSON.parse(written.out) as { items: CheckResult[] }).items;
+  const items = isText
+    ? []
+    : (
+        JSON.parse(written.out) as {
+          items: (Omit<CheckResult, 'message' | 'fix'> & { message: string; fix?: string })[];
+        }
+      ).items;
   return { verdict, guards: items.slice(-6), text: written.out, requests };
 }

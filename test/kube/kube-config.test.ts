@@ -133,7 +133,7 @@ test('no damage to a kubeconfig makes an error quote a credential', async () => 
   const property = fc.property(at, damage, async (index, inserted) => {
     await writeFile(kubeconfig, text.slice(0, index) + inserted + text.slice(index));
     const outcome = await loadKubeConfig(kubeconfig).then(() => 'loaded', String);
-    expect(outcome).toMatch(/^(loaded|Error: Cannot load the kubeconfig: (?![^]*canary))/);
+    expect(outcome).toMatch(/^(loaded|KubeconfigError: Cannot load the kubeconfig: (?![^]*canary))/);
   });
   await fc.assert(property, { seed: 1, numRuns: 200 });
 });

@@ -9,7 +9,7 @@ import { isObserved, outdatedPods } from '../../membership/plan/disruption/budge
 import { ordinalIn } from '../../membership/views/responses.ts';
 import type { Result } from '../change/raft-clusters.ts';
 import { CommandError } from '../io/outcome.ts';
-import { storeArgumentsOf } from '../io/printed-commands.ts';
+import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { reaching, viaRaftCluster } from '../io/steps.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods } from '../kube/snapshot.ts';

@@ -30,7 +30,7 @@ export async function check(session: Session, flags: CheckFlags): Promise<Verdic
     checkVersion(await api.version()),
     ...(flags.pre ? await checkPrerequisites(api, namespace) : await checkInstallation(session, flags)),
   ];
-  if (output) terminal.printData({ items: results.map(({ namespace: _, ...result }) => result) }, output);
+  if (output) terminal.printData({ items: results.map((result) => ({ ...result, namespace: undefined })) }, output);
   else terminal.print(flags.allNamespaces ? briefLines(results) : results.flatMap(linesOf));
   return worstOf(results.map(({ verdict }) => verdict));
 }

@@ -1,7 +1,6 @@
 import type { Command, Option } from 'commander';
 
 import { reasons } from '../../api/reasons.ts';
-import { sh } from '../../api/shell.ts';
 import { storeTypes } from '../../api/stores.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { Kubeconfig } from '../../kube/config/files.ts';
@@ -25,7 +24,7 @@ export function completionScript(shell: (typeof shells)[number] | undefined): re
   return [
     `# Load kubectl's own completion for ${shell} too.`,
     `mkdir -p "${folder}"`,
-    `${sh`printf '%s\\n' ${executable}`} >${file}`,
+    `printf '%s\\n' ${executable.map((line) => `'${line}'`).join(' ')} >${file}`,
     `chmod +x ${file}`,
     `export PATH="$PATH:${folder}"`,
   ];

@@ -11,10 +11,10 @@ import { describeSource } from '../discover/values.ts';
 import { verbatim } from '../io/layout.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
+import { storeWords } from '../io/repeated-flags.ts';
 import { clientPortProblems } from '../inspect/client-port.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { withEverySet } from '../report/access-advice.ts';
 import { notesOf } from '../report/data.ts';
 import { reportFromPods } from '../report/from-pods.ts';
@@ -48,7 +48,7 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
     ? updatedManifest(existing, discovered, targets.names, flags)
     : { metadata: { name: report.name, namespace }, spec: specOf(discovered), untested: [] };
   const manifest = flags.guards ? withAllGuards({ metadata, spec }, existing) : { metadata, spec };
-  terminal.printManifest({ apiVersion: `${group}/${version}`, kind, ...manifest }, output);
+  terminal.printData({ apiVersion: `${group}/${version}`, kind, ...manifest }, output);
 
   const problems = [
     ...(existing ? [] : missingSecrets(inspection)),
@@ -108,15 +108,17 @@ async function findExisting(
  * Throws `CommandError` if a sibling that was skipped may have members. An exit status alone would not stop
  * `init | kubectl apply`.
  */
-function requireEveryMember(inspection: Inspection, { name, members, namespace }: Report, hasGuards: boolean): void {
+function requireEveryMember(inspection: Inspection, { members, namespace }: Report, hasGuards: boolean): void {
   const { skipped, given } = inspection;
   if (skipped.length === 0 || (members.length > 0 && members.every(({ pod }) => pod !== undefined))) return;
   const { tokenSecret, tokenFile, passwordSecret, clientCertSecret } = given.flags;
   const isNamed = (tokenSecret ?? tokenFile ?? passwordSecret ?? clientCertSecret) !== undefined;
   const lead = isNamed ? 'To send the credential there too, run' : 'Add a flag that names the credential to';
-  const retry = step({ kind: 'RepeatInit', namespace, statefulSet: name, hasGuards }, { lead });
-  const message = text`The manifest would leave out ${skipped.join(', ')}, which may have members of this cluster. ${retry}`;
-  throw new CommandError(reaching(message, viaStatefulSets(withEverySet(inspection))));
+  const store = [...(hasGuards ? ['--guards'] : []), ...storeWords(withEverySet(inspection))];
+  const retry = step({ kind: 'PrintManifest', namespace, store }, { lead });
+  throw new CommandError(
+    text`The manifest would leave out ${skipped.join(', ')}, which may have members of this cluster. ${retry}`,
+  );
 }
 
 function ownerWarnings({ discovered }: Inspection): readonly string[] {

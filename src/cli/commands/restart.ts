@@ -100,7 +100,7 @@ async function planAndRun(
   const { selection, plan, warnings } = prepareRestart(requested, poll, flags.acceptDataLoss === true, clock.now());
   const { order, next } = plan;
 
-  report.plan = order.map((step) => ({ ...step, outdated: isOutdated(step.pod, poll.snapshot) }));
+  report.plan = order.map((each) => ({ ...each, outdated: isOutdated(each.pod, poll.snapshot) }));
   for (const note of requested.notes) warn(note);
   if (!output && order.length > 0) terminal.print(planTable(report.plan));
   if (next.kind === 'refused') throw refusalFor(next, plan, poll.cluster);

@@ -6,7 +6,7 @@ import type { SecretFlag, StoreFlags, Targets } from '../io/arguments.ts';
 import { verbatim } from '../io/layout.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { storeArgumentsOf, storeWords } from '../io/printed-commands.ts';
+import { storeArgumentsOf, storeWords } from '../io/repeated-flags.ts';
 import type { Line } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 import { replacementOf } from '../replace/replacement.ts';

@@ -15,7 +15,7 @@ import { groupOf, withConfigMaps } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
 import type { StoreFlags } from '../io/arguments.ts';
 import { CommandError } from '../io/outcome.ts';
-import type { StoreArguments } from '../io/printed-commands.ts';
+import type { StoreArguments } from '../io/repeated-flags.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';

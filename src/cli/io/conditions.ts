@@ -1,11 +1,11 @@
-import { restoreFinding } from '../../api/advice/finding.ts';
+import { restoreFinding, wholeMessage } from '../../api/advice/finding.ts';
 import type { FindingSource } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { isLook } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoredFinding } from '../../api/status-findings.ts';
-import { storeArgumentsOf } from './printed-commands.ts';
+import { storeArgumentsOf } from './repeated-flags.ts';
 import { reaching, viaRaftCluster } from './steps.ts';
 
 interface Condition {
@@ -37,7 +37,7 @@ export function quoteCondition(condition: Condition, { namespace, name, spec, st
   if (findings.every(({ steps }) => steps.every(isLook))) return condition.message;
   const messages = findings.map(({ source, subjects: [subject], state, steps }) => {
     const isOfOne = subject !== undefined && (source === 'Membership' || source === 'Member');
-    return text`${isOfOne ? `${subject}: ` : ''}${state}${sentences(...steps)}`;
+    return text`${isOfOne ? `${subject}: ` : ''}${wholeMessage({ state, steps })}`;
   });
   return reaching(sentences(...messages), spec && viaRaftCluster(storeArgumentsOf(spec)));
 }

@@ -4,7 +4,6 @@ import { leadOf, lineOf, render } from '../../api/advice/message.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import { fromParts, partsOf } from '../../api/advice/text.ts';
 import type { Verdict } from './outcome.ts';
-import { splitAtCommands } from './printed-commands.ts';
 
 export type Span = Message | { readonly text: Message; readonly tone: Verdict };
 
@@ -28,8 +27,6 @@ export interface Page {
   readonly shell: Shell;
   /** Gives text as it is shown, which can be longer. */
   readonly printable: (text: string) => string;
-  /** Adds the cluster flags to commands in plain strings. */
-  readonly complete: (text: string) => string;
 }
 
 /** A line of a script or of help, which is printed as it is. */
@@ -39,22 +36,21 @@ export function verbatim(text: Message): Line {
 
 /** With less room beside its lead, a body starts on the next line. */
 const minRoom = 20;
-const step = 2;
+const tab = 2;
 
 /** The lines of the screen. Only the first is not indented, so text from the cluster cannot pose as another entry. */
-export function layOut(line: Line, page: Page): readonly (readonly Run[])[] {
-  const { width, wrapsRows, printable } = page;
+export function layOut(line: Line, { width, wrapsRows, shell, printable }: Page): readonly (readonly Run[])[] {
   const { lead: given, body, isRow = false } = asHanging(line);
-  const shown = (span: Span) => withText(span, printable(inline(messageIn(span), page)));
+  const shown = (span: Span) => withText(span, printable(inline(messageIn(span), shell)));
   const lead = given.map(shown);
   const leadWidth = plain(lead).length;
   const fits = leadWidth + plain(body.map(shown)).length <= width;
   if (body.length === 0 || (isRow && (fits || !wrapsRows))) return [[...lead, ...body.map(shown)]];
 
   const isBeside = leadWidth === 0 || width - leadWidth >= minRoom;
-  const indent = isBeside && leadWidth > 0 ? leadWidth : step;
-  const lines = blocksOf(body, page).flatMap((block, index) => {
-    if (typeof block === 'string') return [[' '.repeat(step), printable(block)]];
+  const indent = isBeside && leadWidth > 0 ? leadWidth : tab;
+  const lines = blocksOf(body, shell).flatMap((block, index) => {
+    if (typeof block === 'string') return [[' '.repeat(tab), printable(block)]];
     const runs = block.map((run) => withText(run, printable(textOf(run))));
     return fill(runs, width - (index === 0 && isBeside ? leadWidth : indent), width - indent);
   });
@@ -68,10 +64,10 @@ function asHanging(line: Line): Hanging {
 }
 
 /** Runs of prose, and the commands between them as strings. */
-function blocksOf(spans: readonly Span[], page: Page): readonly (readonly Run[] | string)[] {
+function blocksOf(spans: readonly Span[], shell: Shell): readonly (readonly Run[] | string)[] {
   const blocks: (Run[] | string)[] = [];
   for (const span of spans)
-    for (const { text, isCommand } of piecesOf(messageIn(span), page)) {
+    for (const { text, isCommand } of piecesOf(messageIn(span), shell)) {
       const last = blocks.at(-1);
       if (isCommand) blocks.push(text);
       else if (Array.isArray(last)) last.push(withText(span, text));
@@ -81,38 +77,35 @@ function blocksOf(spans: readonly Span[], page: Page): readonly (readonly Run[] 
 }
 
 /** The prose and the commands of a message. The punctuation around a command becomes a colon before it. */
-function piecesOf(message: Message, page: Page): readonly { readonly text: string; readonly isCommand: boolean }[] {
-  const pieces: { text: string; isCommand: boolean }[] = [];
+function piecesOf(message: Message, shell: Shell): readonly Piece[] {
+  const pieces: Piece[] = [];
   let prose = '';
-  const endProse = (): string => (pieces.length === 0 ? prose : prose.replace(/^[.,]? */, ''));
-  const addCommand = (line: string, lead: string, tail: string) => {
-    prose += lead;
-    const before = endProse().trimEnd();
-    pieces.push({ text: before.replace(/(?<=[^:.])$/, ':'), isCommand: false }, { text: line, isCommand: true });
-    prose = tail;
-  };
+  const sinceCommand = (): string => (pieces.length === 0 ? prose : prose.replace(/^[.,]? */, ''));
   for (const part of partsOf<MessagePart>(message)) {
-    if (typeof part === 'string') {
-      for (const { text, isCommand } of splitAtCommands(part))
-        if (isCommand) addCommand(page.complete(text), '', '');
-        else prose += page.complete(text);
+    const step = typeof part === 'object' && part.part === 'step' ? part : undefined;
+    const line = step && lineOf(step, shell);
+    if (!step || line === undefined) {
+      prose += inline(part, shell);
       continue;
     }
-    const line = part.part === 'step' ? lineOf(part, page.shell) : undefined;
-    if (part.part === 'step' && line !== undefined) addCommand(line, leadOf(part), part.tail ?? '.');
-    else prose += part.part === 'evidence' ? quoted(part.text) : render(part);
+    prose += leadOf(step);
+    const before = sinceCommand().trimEnd();
+    pieces.push({ text: before.replace(/(?<=[^:.])$/, ':'), isCommand: false }, { text: line, isCommand: true });
+    prose = step.tail ?? '.';
   }
-  pieces.push({ text: endProse(), isCommand: false });
-  return pieces.filter(({ text }) => text !== '');
+  return [...pieces, { text: sinceCommand(), isCommand: false }].filter(({ text }) => text !== '');
+}
+
+interface Piece {
+  readonly text: string;
+  readonly isCommand: boolean;
 }
 
 /** With its commands in their sentences. */
-function inline(message: Message, { shell, complete }: Page): string {
-  const shown = (part: string | MessagePart) => {
-    if (typeof part === 'string') return complete(part);
-    return part.part === 'evidence' ? quoted(part.text) : render(part, shell);
-  };
-  return partsOf<MessagePart>(message).map(shown).join('');
+function inline(message: Message | MessagePart, shell: Shell): string {
+  return partsOf<MessagePart>(message)
+    .map((part) => (typeof part === 'object' && part.part === 'evidence' ? quoted(part.text) : render(part, shell)))
+    .join('');
 }
 
 /** A phrase such as "connection refused" ends our sentence. What could pass for our advice gets quotation marks. */

@@ -3,8 +3,8 @@ import { plainShell } from '../../api/advice/commands/builder.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { fromParts, partsOf } from '../../api/advice/text.ts';
-import { storeWords } from './printed-commands.ts';
-import type { StoreArguments } from './printed-commands.ts';
+import { storeWords } from './repeated-flags.ts';
+import type { StoreArguments } from './repeated-flags.ts';
 
 /** For a store that has a RaftCluster. A credential goes only to the StatefulSets on a command line, so all are named. */
 export function viaRaftCluster({ named, flags }: StoreArguments): NonNullable<Step['via']> {

@@ -2,7 +2,8 @@ import { styleText } from 'node:util';
 
 import { stringify } from 'yaml';
 
-import { clusterShell } from '../../api/advice/commands/builder.ts';
+import { clusterShell, plainShell } from '../../api/advice/commands/builder.ts';
+import type { Shell } from '../../api/advice/commands/builder.ts';
 import { render } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { text as words } from '../../api/advice/text.ts';
@@ -10,7 +11,6 @@ import { withPaths } from '../../api/links.ts';
 import type { Environment } from '../../http/proxy-from-environment.ts';
 import { layOut, textOf } from './layout.ts';
 import type { Line, Run, Span } from './layout.ts';
-import { withClusterFlags } from './printed-commands.ts';
 
 export type Format = 'json' | 'yaml';
 
@@ -41,7 +41,7 @@ export class Terminal {
   #progress = '';
   /** The rows that notes have taken since the last result. */
   #noteRows = 0;
-  #clusterFlags: readonly string[] = [];
+  #shell = plainShell;
 
   constructor(out: Stream, err: Stream, env: Environment) {
     this.#out = out;
@@ -52,9 +52,9 @@ export class Terminal {
     this.#hasProgress = err.isTTY === true && isCapable;
   }
 
-  /** From now on, every printed kubectl command carries these flags. Otherwise a pasted one could hit another cluster. */
+  /** From now on, the command of every step carries these flags. Otherwise a pasted one could hit another cluster. */
   repeatInCommands(clusterFlags: readonly string[]): void {
-    this.#clusterFlags = clusterFlags;
+    this.#shell = clusterShell(clusterFlags);
   }
 
   print(lines: readonly Line[]): void {
@@ -70,21 +70,7 @@ export class Terminal {
 
   /** A `Message` in the data becomes a string. */
   printData(data: unknown, format: Format): void {
-    const shell = clusterShell(this.#clusterFlags);
-    const shown = (message: Message) =>
-      escapeText(typeof message === 'string' ? withClusterFlags(message, this.#clusterFlags) : render(message, shell));
-    this.#writeData(mapMessages(data, shown), format);
-  }
-
-  /** Prints an object that may be applied again, so commands in its annotations stay as they are. */
-  printManifest(manifest: object, format: Format): void {
-    this.#writeData(
-      mapMessages(manifest, (message) => escapeText(render(message))),
-      format,
-    );
-  }
-
-  #writeData(safe: unknown, format: Format): void {
+    const safe = printableData(data, this.#shell);
     this.progress('');
     // kubectl reads YAML 1.1, in which a StatefulSet named `on` would be a boolean.
     const text =
@@ -109,8 +95,7 @@ export class Terminal {
   }
 
   /** A line on standard error that the next output replaces. Only on a terminal. */
-  progress(message: Message): void {
-    const text = render(message);
+  progress(text: string): void {
     if (!this.#hasProgress || text === this.#progress) return;
     this.#progress = text;
     // Only one line can be erased.
@@ -121,9 +106,8 @@ export class Terminal {
     const page = {
       width: this.#widthOf(stream),
       wrapsRows: stream.isTTY === true,
-      shell: clusterShell(this.#clusterFlags),
+      shell: this.#shell,
       printable: escapeText,
-      complete: (text: string) => withClusterFlags(text, this.#clusterFlags),
     };
     return lines.flatMap((line) => layOut(line, page));
   }
@@ -172,8 +156,10 @@ export function escapeText(text: string): string {
 }
 
 /** Data is escaped too: JSON and YAML would pass some of these characters, and `jq -r` restores all. */
-function mapMessages(data: unknown, change: (message: Message) => string): unknown {
-  return JSON.parse(JSON.stringify(data, (_, value: unknown) => (isMessage(value) ? change(value) : value)));
+function printableData(data: unknown, shell: Shell): unknown {
+  return JSON.parse(
+    JSON.stringify(data, (_, value: unknown) => (isMessage(value) ? escapeText(render(value, shell)) : value)),
+  );
 }
 
 function isMessage(value: unknown): value is Message {

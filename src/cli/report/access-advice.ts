@@ -11,8 +11,8 @@ import { podName } from '../../membership/model/observation.ts';
 import { profiles } from '../discover/stores.ts';
 import { describeSource } from '../discover/values.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { storeWords, withoutLogin } from '../io/printed-commands.ts';
-import type { StoreArguments } from '../io/printed-commands.ts';
+import { storeWords, withoutLogin } from '../io/repeated-flags.ts';
+import type { StoreArguments } from '../io/repeated-flags.ts';
 import { found, orNoStep } from './findings.ts';
 
 /** `retry` is the subcommand that the user runs next, with its own flags. */

@@ -12,7 +12,7 @@ import { podName } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { CommandError } from '../io/outcome.ts';
-import { storeArgumentsOf, storeWords } from '../io/printed-commands.ts';
+import { storeArgumentsOf, storeWords } from '../io/repeated-flags.ts';
 import { viaRaftCluster } from '../io/steps.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { certificateFindings, hasExpiredCertificate } from './certificates.ts';

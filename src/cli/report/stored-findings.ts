@@ -5,7 +5,7 @@ import { isLook } from '../../api/advice/step.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
-import { storeArgumentsOf } from '../io/printed-commands.ts';
+import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { viaRaftCluster } from '../io/steps.ts';
 import { withoutDetails, withState, withVia } from './findings.ts';
 

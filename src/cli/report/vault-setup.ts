@@ -14,7 +14,7 @@ import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { servers } from '../../controller/observe/servers.ts';
 import { profiles } from '../discover/stores.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { storeWords, withoutLogin } from '../io/printed-commands.ts';
+import { storeWords, withoutLogin } from '../io/repeated-flags.ts';
 import { found, orNoStep } from './findings.ts';
 
 function policyOf(identityPath: string): readonly string[] {

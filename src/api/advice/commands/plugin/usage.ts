@@ -19,11 +19,6 @@ export const usageCommands = {
     ({ entry }, { config }) => config`get-${entry}s`,
   ),
   ChooseContext: local<object>('Changes', (_, { config }) => config`use-context`),
-  RepeatInit: local<OfStatefulSet & { readonly hasGuards: boolean }>(
-    'Reads',
-    ({ namespace, statefulSet, hasGuards }, { raft, target }) =>
-      raft`init ${hasGuards ? ['--guards'] : []} ${target(statefulSet)} -n ${namespace}`,
-  ),
   WithdrawBypass: local<OfStatefulSet>(
     'Changes',
     ({ namespace, statefulSet }, { kubectl }) => kubectl`annotate sts/${statefulSet} -n ${namespace} ${bypassKey}-`,

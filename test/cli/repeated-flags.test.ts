@@ -1,10 +1,12 @@
 import { expect, test } from '@jest/globals';
 
-import { evictCommand, liftCommand } from '../../src/api/disruption-guard.ts';
+import type { OtherCommand } from '../../src/api/advice/command.ts';
 import { render } from '../../src/api/advice/message.ts';
+import { step } from '../../src/api/advice/step.ts';
+import { sentences } from '../../src/api/advice/text.ts';
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import { status } from '../../src/cli/commands/status.ts';
-import { clusterFlags, withClusterFlags } from '../../src/cli/io/printed-commands.ts';
+import { clusterFlags } from '../../src/cli/io/repeated-flags.ts';
 import { run } from '../../src/cli/program.ts';
 import { operationOf } from '../../src/cli/report/operation.ts';
 import { createClock } from '../../src/ports/clock.ts';
@@ -36,35 +38,33 @@ test('the connection flags are repeated, but no credential', () =>
     '--as-user-extra=k=b',
   ]));
 
-test.each([
-  [
-    'Run `kubectl delete pvc a && kubectl -n db delete pod a`.',
-    'Run `kubectl F delete pvc a && kubectl F -n db delete pod a`.',
-  ],
-  ['Run `kubectl raft check`.', 'Run `kubectl raft F check`.'],
-  ['Run `kubectl config get-contexts`.', 'Run `kubectl --kubeconfig=k config get-contexts`.'],
-  ['Restart it with kubectl. As in kubectl and Helm.', 'Restart it with kubectl. As in kubectl and Helm.'],
-  ...[evictCommand('a', 'db'), liftCommand('a', 'db')].map((text) => [text, text.replaceAll('kubectl', 'kubectl F')]),
-])('adds the flags to: %s', (text, expected) =>
-  expect(withClusterFlags(text, ['--kubeconfig=k', '--context=a $&'])).toBe(
-    expected.replaceAll(' F ', () => " --kubeconfig=k '--context=a $&' "),
-  ),
-);
-
-test.each([[[]], [['-o', 'json']]])('a run with %j repeats its flags', async (output) => {
+test.each<readonly [OtherCommand, string]>([
+  [{ kind: 'ListPvcs', namespace: 'db' }, "kubectl --kubeconfig=k '--context=a $&' get pvc -n db"],
+  [{ kind: 'ListReasons' }, "kubectl raft --kubeconfig=k '--context=a $&' explain"],
+  [{ kind: 'ListKubeconfigEntries', entry: 'context' }, 'kubectl --kubeconfig=k config get-contexts'],
+])('%j has the flags in text and in data', (command, line) => {
   const { terminal, written } = screen();
-  const words = ['explain', 'Suspended', '--context', 'prod', '--token', 'canary', ...output];
-  await run(words, { terminal, clock: createClock(), env: {} });
-  expect(written.out).toContain('kubectl raft --context=prod resume NAME');
-  expect(written.out).not.toContain('canary');
+  const message = sentences(step(command, { lead: 'Run' }));
+  terminal.repeatInCommands(['--kubeconfig=k', '--context=a $&']);
+  terminal.error(message);
+  terminal.printData({ message }, 'json');
+  expect(written.err).toBe(`error: Run:\n    ${line}\n`);
+  expect(JSON.parse(written.out)).toEqual({ message: `Run \`${line}\`.` });
 });
 
-test('errors and notes carry the flags, and a manifest stays as it is', () => {
+test('a run repeats its flags', async () => {
+  const { terminal, written } = screen();
+  await run(['explain', 'x', '--context', 'prod', '--token', 'canary'], { terminal, clock: createClock(), env: {} });
+  expect(written.err).toContain('kubectl raft --context=prod explain');
+  expect(written.err).not.toContain('canary');
+});
+
+test('text that is no step gets no flags', () => {
   const { terminal, written } = screen();
   terminal.repeatInCommands(['--context=prod']);
   terminal.error('kubectl get pods');
-  terminal.printManifest({ note: 'kubectl get pods' }, 'yaml');
-  expect(written).toEqual({ err: 'error:\n    kubectl --context=prod get pods\n', out: 'note: kubectl get pods\n' });
+  terminal.printData({ note: 'kubectl get pods' }, 'yaml');
+  expect(written).toEqual({ err: 'error: kubectl get pods\n', out: 'note: kubectl get pods\n' });
 });
 
 test('the suggested restart has the store flags of the command line', async () => {

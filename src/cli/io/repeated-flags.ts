@@ -1,6 +1,5 @@
-/** Completes the commands in printed text, the operator's messages included, so that they reach what this run reached. */
+/** The flags that a printed command repeats, so that it reaches what this run reached. */
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { sh } from '../../api/shell.ts';
 import type { SecretFlag, StoreFlags } from './arguments.ts';
 
 /** The connection flags that select the cluster and the user. `--token` and `--password` are never printed. */
@@ -29,46 +28,6 @@ export function clusterFlags(given: Readonly<Record<string, unknown>>): readonly
       flag(name, ['server', 'proxyUrl'].includes(name) ? withoutPassword(value) : value),
     ),
   );
-}
-
-/** What can follow `kubectl` in a command that needs a cluster. The list tells commands from prose about kubectl. */
-const verbs =
-  'annotate apply auth cordon cp create debug delete describe drain edit events exec get label logs patch port-forward ' +
-  'replace rollout run scale set taint top uncordon wait -n';
-
-/** kubectl refuses flags before the name of a plugin. */
-const commandStart = new RegExp(String.raw`\bkubectl(?: raft(?= [a-z])|(?= (?:${verbs.replaceAll(' ', '|')}) ))`, 'g');
-
-/** Quoted text, or anything but the punctuation that follows a command. A capital starts the next sentence. */
-const word = String.raw`(?![A-Z](?!AME\b))(?:'[^']*'|\\'|[^\s'\x60().,]|[.,](?=[^\s)]))+`;
-const bare = String.raw`(?:${commandStart.source}|echo(?= '))(?: ${word})+`;
-/** Messages put a command in backticks, in parentheses, or after a colon or "run". */
-const delimited = new RegExp(
-  String.raw`(?:\x60((?:kubectl|etcdctl|helm|echo|nats|vault|bao) (?:'[^']*'|\\'|[^'\x60])+)\x60` +
-    String.raw`|\((${bare})\)|(?<=^|: |\b[Rr]un )(${bare}))[.,]? *`,
-  'g',
-);
-
-/** Splits a message into prose and commands. The punctuation around a command becomes a colon before it. */
-export function splitAtCommands(message: string): readonly { readonly text: string; readonly isCommand: boolean }[] {
-  const parts = [];
-  let start = 0;
-  for (const { 0: whole, 1: quoted, 2: enclosed, 3: open = '', index } of message.matchAll(delimited)) {
-    const before = message.slice(start, index).trimEnd();
-    parts.push({ text: before.replace(/(?<=[^:.])$/, ':'), isCommand: false });
-    parts.push({ text: quoted ?? enclosed ?? open, isCommand: true });
-    start = index + whole.length;
-  }
-  return [...parts, { text: message.slice(start), isCommand: false }].filter(({ text }) => text !== '');
-}
-
-/** Adds `flags` to every kubectl command in `text`. `kubectl config` takes only the kubeconfig. */
-export function withClusterFlags(text: string, flags: readonly string[]): string {
-  if (flags.length === 0) return text;
-  const kubeconfig = flags.filter((each) => each.startsWith('--kubeconfig='));
-  return text
-    .replaceAll(commandStart, (start) => `${start} ${sh`${flags}`}`)
-    .replaceAll(/\bkubectl(?= config )/g, () => sh`kubectl ${kubeconfig}`);
 }
 
 /** The arguments with which another command reaches the same store. */
