@@ -1,7 +1,6 @@
 import { z } from 'zod';
 
 import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
-import { manualManager } from './manual-change.ts';
 import { sh } from './shell.ts';
 
 /** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
@@ -15,11 +14,6 @@ export const fluxAnnotation = 'reconcile.fluxcd.io/requestedAt';
 /** The command that requests a reconcile. */
 export function requestCommand({ name }: { readonly name: string }, namespace: string): string {
   return sh`kubectl raft reconcile ${name} -n ${namespace}`;
-}
-
-/** The command that makes the controller of a StatefulSet retry. `request` has to be a new value. */
-export function wakeCommand(set: string, namespace: string, request: string): string {
-  return sh`kubectl -n ${namespace} annotate statefulset ${set} --overwrite --field-manager=${manualManager} ${requestAnnotation}=${request}`;
 }
 
 /** The only annotations that decoding keeps. */

@@ -1,10 +1,12 @@
-import { requestAnnotation, wakeCommand } from '../../api/annotations.ts';
+import { step } from '../../api/advice/step.ts';
+import { text } from '../../api/advice/text.ts';
+import { requestAnnotation } from '../../api/annotations.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { outdatedPods } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import { scaledAwayPods } from '../../membership/plan/disruption/rollout/controller-work.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { CommandError, wordsOf } from '../io/outcome.ts';
+import { CommandError, messageOf } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods } from '../kube/snapshot.ts';
 
@@ -33,9 +35,10 @@ export async function wakeController({ api, clock }: Session, set: CachedSet): P
     }
     return false;
   } catch (error) {
-    const command = wakeCommand(name, namespace, formatMilliTime(clock.now().wall));
+    const values = [formatMilliTime(clock.now().wall)];
+    const byHand = step({ kind: 'WakeController', namespace, statefulSet: name, values }, { lead: 'Run' });
     throw new CommandError(
-      `StatefulSet ${name} is no longer held, but its controller may not have noticed (${wordsOf(error)}). Run \`${command}\`.`,
+      text`StatefulSet ${name} is no longer held, but its controller may not have noticed (${messageOf(error)}). ${byHand}`,
     );
   }
 }

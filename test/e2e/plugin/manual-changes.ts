@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { expect } from '@jest/globals';
 
 import { liftCommand } from '../../../src/api/disruption-guard.ts';
-import { patchCommand } from '../../../src/api/manual-change.ts';
+import { manualManager } from '../../../src/api/manual-change.ts';
 import { sh } from '../../../src/api/shell.ts';
 import { raftClustersServed } from '../harness/served.ts';
 import { fluxApply } from './flux.ts';
@@ -45,7 +45,8 @@ export async function underFlux(user: User): Promise<void> {
   const plain =
     `kubectl patch raft db --type=merge -p '{"spec":{"suspend":true}}' && ` +
     'kubectl annotate raft db raftcluster.dev/disruption-guard=disabled';
-  const suggested = `${patchCommand('db', user.namespace, { spec: { suspend: true } })} && ${liftCommand('db', user.namespace)}`;
+  const suspend = sh`kubectl patch raft db -n ${user.namespace} --field-manager=${manualManager} --type=merge -p '{"spec":{"suspend":true}}'`;
+  const suggested = `${suspend} && ${liftCommand('db', user.namespace)}`;
   expect(await synced()).toBe('false');
 
   await succeed(user, plain);
