@@ -35,7 +35,7 @@ export interface Finding {
   readonly state: Message;
   /** The safest first. */
   readonly steps: readonly Step[];
-  /** Why there is none, although it needs a person. */
+  /** Why there is none, although it needs the user. */
   readonly noStep?: string | undefined;
 }
 

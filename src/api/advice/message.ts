@@ -6,7 +6,7 @@ import type { Step } from './step.ts';
 import { fromParts, partsOf } from './text.ts';
 import type { Detail, Evidence, Text } from './text.ts';
 
-/** What a user is told: a state, with its evidence and its steps. */
+/** What a user reads: a state, with its evidence and its steps. */
 export type Message = Text<MessagePart>;
 
 export type MessagePart = Step | Evidence | Detail | Diagnosed;
@@ -16,7 +16,7 @@ export interface Diagnosed {
   readonly part: 'diagnosed';
   readonly cause: Cause | (string & {});
   readonly subjects: readonly string[];
-  /** Why no step can be given, although the cause needs a person. */
+  /** Why no step can be given, although the cause needs the user. */
   readonly noStep?: string | undefined;
 }
 

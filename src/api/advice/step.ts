@@ -3,7 +3,7 @@ import type { Command, OtherCommand, StoppingCommand } from './command.ts';
 import type { Risk, Shell } from './commands/builder.ts';
 import { lookCommands } from './commands/inspect.ts';
 
-/** One thing that a person can do. Its wording is "`condition`, `lead` COMMAND`tail`". */
+/** One thing that a user can do. Its wording is "`condition`, `lead` COMMAND`tail`". */
 export interface Step extends Wording {
   readonly part: 'step';
   readonly command: Command;
@@ -13,7 +13,7 @@ export interface Step extends Wording {
 }
 
 export interface Wording {
-  /** What the person must check first, such as "If it hangs". */
+  /** What the user must check first, such as "If it hangs". */
   readonly condition?: string | undefined;
   /** The words before the command, such as "restart it with". Without a command, all the words. */
   readonly lead: string;
@@ -39,6 +39,7 @@ export function isLook({ command }: Step): boolean {
 
 /** What the stop rule says about stopping some pods. Only `diagnose/stop-verdict.ts` makes one, and a copy is not one. */
 export declare class StopVerdict {
+  // oxlint-disable-next-line no-unused-private-class-members -- it exists for the compiler only
   private readonly judged: true;
   /** What is lost, as sentences. Undefined if the rule holds no pod for its data. */
   readonly loss: string | undefined;

@@ -30,6 +30,7 @@ export function text<const Values extends readonly Value<{ readonly part: string
   fixed: TemplateStringsArray,
   ...values: Values
 ): Text<PartOf<Values[number]> & object> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
   return fromParts(fixed.flatMap((words, index) => [words, ...partsOf(values[index] ?? '')])) as never;
 }
 
@@ -38,12 +39,13 @@ export function sentences<const Values extends readonly (Value<{ readonly part: 
   ...values: Values
 ): Text<PartOf<Values[number]> & object> {
   const present = values.filter((value) => value !== undefined && value !== false && value !== '');
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
   return fromParts(present.flatMap((value, index) => [index > 0 ? ' ' : '', ...partsOf(value || '')])) as never;
 }
 
 export function partsOf<Part extends object>(value: Value<Part>): readonly (string | Part)[] {
   if (typeof value !== 'object') return [String(value)];
-  return 'parts' in value ? (value.parts as readonly (string | Part)[]) : [value];
+  return 'parts' in value ? value.parts : [value];
 }
 
 /** Adjacent strings are merged, so that equal text has equal parts. */

@@ -32,5 +32,5 @@ export type ScalingSymptom =
   | { readonly kind: 'CannotAddMember'; readonly pod: string; readonly cause: 'SetRecreated' | 'PeerUrlUnknown' }
   | { readonly kind: 'LearnerNeverStarts'; readonly pod: string }
   | { readonly kind: 'LearnerRefused' }
-  /** Whether a start script adds a removed member again: nobody has said, the spec says so, or it was seen. */
+  /** Whether a start script adds a removed member again: it is not known, the spec says so, or it was seen. */
   | { readonly kind: 'MembersMayComeBack'; readonly by: 'Default' | 'Spec' | 'Observation' };

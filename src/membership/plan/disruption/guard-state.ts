@@ -125,7 +125,7 @@ function keptStatus(members: readonly Member[], facts: Facts, settings: Settings
   return before && { ...status, minAvailable: before.minAvailable, evictionsAllowed: before.evictionsAllowed };
 }
 
-/** Without a plan nothing is known of a rollout, and whoever hands it to Kubernetes has to be warned. */
+/** Without a plan nothing is known of a rollout, and a user who hands it to Kubernetes has to be warned. */
 function uncheckedRollouts(held: readonly string[], facts: Facts, settings: Settings): Rollouts {
   const rollouts = knownSets({ facts, settings })
     .filter((set) => set.strategy !== 'OnDelete' && outdatedPods(set, facts).some(({ pod }) => held.includes(pod.name)))
