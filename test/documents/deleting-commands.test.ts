@@ -15,11 +15,17 @@ test('every deleting command that a user is shown has a scenario that follows it
     ...pages(),
     ...find('src/**/*.ts', 'scripts/guard/*.ts', 'config/**/*.yaml', 'charts/**/*.{yaml,txt}'),
   ];
-  const found = files.map((file) => [file, deletingCommandsIn(read(file))] as const);
-  // A new entry needs a scenario that runs the command through `EtcdUser` or `NatsUser`, and a line in deleting-commands.ts.
-  expect(Object.fromEntries(found.filter(([, commands]) => commands.length > 0))).toEqual(
-    Object.fromEntries(followed.map(({ file, commands }) => [file, commands])),
+  const entry = (file: string, commands: readonly string[]) =>
+    [file, file.startsWith('src/') ? [...new Set(commands)].toSorted() : commands] as const;
+  const found = files.map((file) => entry(file, deletingCommandsIn(read(file))));
+  const listed = [...Map.groupBy(followed, ({ file }) => file)].map(([file, each]) =>
+    entry(
+      file,
+      each.flatMap(({ commands }) => commands),
+    ),
   );
+  // A new entry needs a scenario that runs the command through `EtcdUser` or `NatsUser`, and a line in deleting-commands.ts.
+  expect(Object.fromEntries(found.filter(([, commands]) => commands.length > 0))).toEqual(Object.fromEntries(listed));
 });
 
 const elsewhere = new Set<string>([

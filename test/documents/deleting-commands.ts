@@ -23,7 +23,7 @@ export const sequenceTests = { grownVolumes: 'Grow volumes', forcedReplace: 'To 
 
 interface Followed {
   readonly file: string;
-  /** In the order in which they appear, repeats included. */
+  /** In the order in which they appear, repeats included. A builder serves several messages, so its entries count as one set. */
   readonly commands: readonly string[];
   /**
    * `recoverVault` runs its whole page on real Vault, and `withIpAddresses` is in test/e2e/plugin. `replace` is
@@ -43,18 +43,22 @@ const pvc = 'kubectl delete pvc';
 const pod = 'kubectl delete pod';
 const member = 'etcdctl member remove';
 
+const removePeer = 'operator raft remove-peer';
+const builders = 'src/api/advice/commands';
+const deletions = `${builders}/deletions.ts`;
+
 export const followed: readonly Followed[] = [
-  { file: 'src/membership/assess/rejoin-advice.ts', commands: [pvc, pod], by: 'downAndUp' },
-  { file: 'src/membership/plan/actions/scale-up.ts', commands: [pvc], by: 'plannedDownAndUp' },
-  { file: 'src/membership/plan/step/checks.ts', commands: [pod], by: 'stuckSurplus' },
-  { file: 'src/membership/assess/member-advice.ts', commands: [pod], by: 'lostDiskByStatus' },
-  { file: 'src/stores/etcd/driver.ts', commands: [member], by: 'lostDiskByStatus' },
-  { file: 'src/membership/assess/late-removal.ts', commands: [pod], by: 'receiverFreezes' },
-  { file: 'src/membership/assess/absentees.ts', commands: [pod], by: 'removedWhileRunning' },
-  { file: 'src/membership/assess/repair-advice.ts', commands: [pod], by: 'matrix' },
-  { file: 'src/cli/replace/commands.ts', commands: [pod, pvc], by: 'replace' },
-  { file: 'src/cli/replace/procedures.ts', commands: ['operator raft remove-peer'], by: 'replace' },
-  { file: 'src/cli/report/vault-setup.ts', commands: ['operator raft remove-peer'], by: 'withIpAddresses' },
+  { file: deletions, commands: [pvc, pod], by: 'downAndUp' },
+  { file: deletions, commands: [pvc], by: 'plannedDownAndUp' },
+  { file: deletions, commands: [pod], by: 'stuckSurplus' },
+  { file: deletions, commands: [member, pod], by: 'lostDiskByStatus' },
+  { file: deletions, commands: [pod], by: 'receiverFreezes' },
+  { file: deletions, commands: [pod], by: 'removedWhileRunning' },
+  { file: deletions, commands: [pod], by: 'matrix' },
+  { file: `${builders}/etcd.ts`, commands: [member], by: 'lostDiskByStatus' },
+  { file: `${builders}/plugin/replacement.ts`, commands: [pod, pvc], by: 'replace' },
+  { file: `${builders}/plugin/store-clients.ts`, commands: [removePeer], by: 'replace' },
+  { file: `${builders}/vault.ts`, commands: [removePeer], by: 'withIpAddresses' },
   { file: 'docs/guides/replace-member.md', commands: ['kubectl delete statefulset', member, pvc, pod], by: 'replace' },
   { file: 'docs/quickstart.md', commands: [pvc], by: 'quickstart' },
   { file: 'docs/guides/old-data.md', commands: [pvc, pod], by: 'preUpgradeJob' },
@@ -70,7 +74,7 @@ export const followed: readonly Followed[] = [
   { file: 'docs/runbooks/recover-etcd.md', commands: [pod, pvc, pod], by: 'recoverEtcd' },
   { file: 'docs/runbooks/recover-vault.md', commands: [pvc, pod, pod], by: 'recoverVault' },
   ...[
-    'scripts/guard/deletion-policies.ts',
+    `${builders}/policies.ts`,
     'config/deletion-guard/policies.yaml',
     'charts/raftcluster-operator/templates/deletion-guard.yaml',
   ].map((file): Followed => ({ file, commands: ['kubectl delete statefulset'], by: 'forcedReplace' })),
@@ -83,7 +87,7 @@ const ofTheOperator =
 
 /** The deleting commands in a text, without their arguments: `kubectl delete pvc`. */
 export function deletingCommandsIn(text: string): readonly string[] {
-  return [...text.replaceAll(dryRun, '').matchAll(deleting)]
+  return [...text.replaceAll(dryRun, '').replaceAll('kubectl`delete', 'kubectl delete').matchAll(deleting)]
     .map(({ 0: whole, groups = {} }) =>
       groups['verb'] === undefined ? whole : `kubectl ${groups['verb']} ${groups['what'] ?? ''}`.trim(),
     )
