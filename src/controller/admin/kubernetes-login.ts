@@ -1,4 +1,6 @@
+import { render } from '../../api/advice/message.ts';
 import type { KubernetesAuth } from '../../api/spec-admin.ts';
+import { adviceOnLogin } from '../../membership/diagnose/advice/login.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import { longestLoginPause } from '../../membership/model/settings.ts';
 import { AbortWatch } from '../../ports/abort-watch.ts';
@@ -150,10 +152,11 @@ export class KubernetesLogin {
   }
 
   /** The status reports a failed login only once the old token is rejected, which may be minutes later. */
-  #warnAbout({ message }: Failure): void {
+  #warnAbout({ message, login }: Failure): void {
     if (!this.#token || this.#isRejected || message === this.#failure?.message) return;
     const { log, namespace, raftCluster } = this.#options;
-    log.warn({ raftCluster: `${namespace}/${raftCluster}` }, `Cannot replace the expiring store token: ${message}`);
+    const cause = login ? `${message}. ${render(adviceOnLogin(login))}` : message;
+    log.warn({ raftCluster: `${namespace}/${raftCluster}` }, `Cannot replace the expiring store token: ${cause}`);
   }
 
   async #exchange(node: AdminNode, jwt: string): Promise<Failure | undefined> {

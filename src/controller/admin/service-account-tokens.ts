@@ -1,6 +1,6 @@
-import { sh } from '../../api/shell.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
+import type { LoginSymptom } from '../../membership/model/symptoms/login.ts';
 import type { Failure } from '../../stores/common/driver.ts';
 import { failed } from '../../stores/common/errors.ts';
 
@@ -38,10 +38,8 @@ export class ServiceAccountTokens {
     try {
       this.#operator ??= await this.#client.whoAmI({ signal });
       if (this.#operator === `system:serviceaccount:${namespace}:${name}`) {
-        return failed(
-          'unauthorized',
-          `ServiceAccount ${name} is the operator's own, and its tokens are never sent to a store. Set spec.admin.kubernetesAuth.serviceAccountRef to a dedicated ServiceAccount`,
-        );
+        const message = `ServiceAccount ${name} is the operator's own, and its tokens are never sent to a store`;
+        return refused(message, { kind: 'ServiceAccountIsOwn', namespace, serviceAccount: name });
       }
       const spec = { audiences: [audienceOf(subject)], expirationSeconds };
       return { kind: 'issued', jwt: await this.#client.requestToken({ namespace, name }, spec, { signal }) };
@@ -50,24 +48,21 @@ export class ServiceAccountTokens {
     }
   }
 
-  #explain({ code, message }: KubeError, { namespace, serviceAccount: name }: TokenSubject): Failure {
-    if (code === 'forbidden' && this.#operator !== undefined) {
-      const role = `${name}-token`;
-      const commands = [
-        sh`kubectl create role ${role} -n ${namespace} --verb=create --resource=serviceaccounts/token --resource-name=${name}`,
-        sh`kubectl create rolebinding ${role} -n ${namespace} --role=${role} ${subjectFlag(this.#operator)}`,
-      ];
-      return failed(
-        'unauthorized',
-        `The operator is not allowed to request tokens for ServiceAccount ${name}. To allow it, run \`${commands.join(' && ')}\``,
-      );
-    }
-    if (code === 'notFound') {
-      return failed(
-        'unauthorized',
-        `ServiceAccount ${name} does not exist. To create it, run \`${sh`kubectl create serviceaccount ${name} -n ${namespace}`}\``,
-      );
-    }
+  #explain({ code, message }: KubeError, { namespace, serviceAccount }: TokenSubject): Failure {
+    const operator = this.#operator;
+    if (code === 'forbidden' && operator !== undefined)
+      return refused(`The operator is not allowed to request tokens for ServiceAccount ${serviceAccount}`, {
+        kind: 'TokenRequestForbidden',
+        namespace,
+        serviceAccount,
+        operator,
+      });
+    if (code === 'notFound')
+      return refused(`ServiceAccount ${serviceAccount} does not exist`, {
+        kind: 'ServiceAccountMissing',
+        namespace,
+        serviceAccount,
+      });
     return failed(
       code === 'forbidden' ? 'unauthorized' : 'unreachable',
       `Cannot request a token to log in: ${message}`,
@@ -80,7 +75,6 @@ export function audienceOf({ namespace, raftCluster }: TokenSubject): string {
   return `raftcluster.dev/${namespace}/${raftCluster}`;
 }
 
-function subjectFlag(username: string): string {
-  const account = /^system:serviceaccount:(.+)$/.exec(username)?.[1];
-  return account === undefined ? `--user=${username}` : `--serviceaccount=${account}`;
+function refused(message: string, login: LoginSymptom): Failure {
+  return { ...failed('unauthorized', message), login };
 }

@@ -1,3 +1,5 @@
+import { commandLine } from '../../api/advice/command.ts';
+import { plainShell } from '../../api/advice/commands/builder.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import type { KubeError } from '../../kube/kube-error.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
@@ -115,7 +117,7 @@ export class Watches {
 /** Describes a watch failure, with the fix if one is known. */
 function describe(kind: string, { code, message }: KubeError): string {
   if (code === 'unknownKind' && kind.toLowerCase() === raftClusters.plural) {
-    return `${kind}: waiting for the CRD to be installed (kubectl apply -f crds/raftclusters.yaml)`;
+    return `${kind}: waiting for the CRD to be installed (${commandLine({ kind: 'ApplyCrdFile' }, plainShell)})`;
   }
   if (code === 'forbidden') return `${kind}: missing RBAC permission (config/rbac): ${message}`;
   return `${kind}: ${message}`;

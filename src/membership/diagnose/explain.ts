@@ -5,6 +5,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Symptom, SymptomPart } from '../model/explanation.ts';
 import { dataAdvice } from './advice/data.ts';
 import { guardAdvice } from './advice/guard.ts';
+import { loginAdvice } from './advice/login.ts';
 import { memberSymptomAdvice } from './advice/members.ts';
 import { problemAdvice } from './advice/problems.ts';
 import { removalAdvice } from './advice/removal.ts';
@@ -18,6 +19,7 @@ const advice: AdviceTable<Symptom> = {
   ...memberSymptomAdvice,
   ...problemAdvice,
   ...guardAdvice,
+  ...loginAdvice,
   ...removalAdvice,
   ...scalingAdvice,
   ...dataAdvice,

@@ -1,5 +1,6 @@
 /** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
 import type { ReplicaProblem } from '../../api/replica-problems.ts';
+import type { LoginSymptom } from './symptoms/login.ts';
 import type { UserCommand } from './user-command.ts';
 
 export type Suffrage = 'Voter' | 'Nonvoter' | 'Staging';
@@ -257,6 +258,8 @@ export type ReadResult =
       readonly kind: 'failed';
       readonly failure: ReadFailure;
       readonly message: string;
+      /** Why the operator could not log in, if that is the cause. */
+      readonly login?: LoginSymptom;
       /** If the node names its cluster without credentials. Another cluster's node rejects this one's. */
       readonly clusterName?: string;
       /** The Raft group includes servers of another cluster, which the other pods may not notice. */

@@ -1,6 +1,7 @@
 import { text } from '../../api/advice/text.ts';
-import { labelOf, someOf } from '../../api/text.ts';
 import type { Reason } from '../../api/reasons.ts';
+import { labelOf, someOf } from '../../api/text.ts';
+import type { ReadResult } from '../model/evidence.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
@@ -14,8 +15,8 @@ import { describeNotRunning, stuckPods } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { presumedVoters } from './presumed-voters.ts';
-import type { RaftState } from './raft-state.ts';
 import { asSentence, listed, quotation } from './quotation.ts';
+import type { RaftState } from './raft-state.ts';
 
 /** Why the cluster as a whole cannot be relied on. */
 export interface Problem {
@@ -185,7 +186,7 @@ function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): 
       ? []
       : [
           result.kind === 'failed'
-            ? { pod, kind: result.failure, words: quotation(pod, result.message) }
+            ? { pod, kind: result.failure, words: describeFailure(pod, result) }
             : { pod, kind: result.kind, words: text`not clustered: ${quotation(pod, result.message)}` },
         ],
   );
@@ -199,6 +200,10 @@ function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): 
     return problem(reason, text`${first.pod}${more}: ${asSentence(first.words)}`);
   }
   return undefined;
+}
+
+function describeFailure(pod: string, { message, login }: Extract<ReadResult, { kind: 'failed' }>): Explanation {
+  return login ? text`${message}. ${symptom(login)}` : quotation(pod, message);
 }
 
 function noResponse(facts: Facts, { views, leader, misnamed: [renamed] }: RaftState): Problem {
