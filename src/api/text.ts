@@ -31,19 +31,6 @@ export function formatBytes(bytes: number, rounding: 'up' | 'down'): string {
   return `${value < 10 ? round(value * 10) / 10 : round(value)} ${byteUnits[power]}`;
 }
 
-const start = 'The token in spec.admin.tokenSecretRef cannot be renewed beyond';
-
-/** The last sentences of the Ready message while a static token nears its maximum TTL. */
-export function tokenExpiryNote(time: string): string {
-  return `${start} ${time}. Replace it with a periodic token, or use spec.admin.kubernetesAuth.`;
-}
-
-/** That note, if the message has it. */
-export function tokenExpiryNoteIn(message: string): string | undefined {
-  const index = message.indexOf(start);
-  return index === -1 ? undefined : message.slice(index);
-}
-
 /** A sentence that names some things. Undefined if there are none. */
 export function listed(what: string, names: readonly string[]): string | undefined {
   return names.length > 0 ? `${what}: ${someOf(names)}.` : undefined;

@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
+
 import { describeCertificate, dueCertificates } from '../../api/certificates.ts';
 import type { CertificateStatus } from '../../api/certificates.ts';
-import { counted, labelOf, tokenExpiryNoteIn } from '../../api/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';
+import { counted, labelOf } from '../../api/text.ts';
 import type { EventNote } from '../../kube/event-object.ts';
 import { matchesEntry } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';
@@ -180,12 +182,10 @@ function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): rea
 }
 
 function tokenExpiring(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
-  const [was, note] = [before, after].map(({ conditions }) =>
-    tokenExpiryNoteIn(conditions?.find(({ type }) => type === 'Ready')?.message ?? ''),
-  );
-  return note === undefined || note === was
-    ? []
-    : [{ type: 'Warning', reason: 'TokenExpiring', action: 'Observe', note }];
+  const [was, is] = [before, after].map(({ findings }) => findings?.find(({ cause }) => cause === 'TokenExpiring'));
+  if (!is || isDeepStrictEqual(is, was)) return [];
+  const note = [...is.state.map(({ text }) => text), ...(is.steps ?? []).map(({ lead }) => `${lead}.`)].join('');
+  return [{ type: 'Warning', reason: 'TokenExpiring', action: 'Observe', note }];
 }
 
 /** Reports a certificate once when it is expiring, and once when it has expired, whichever pod serves it. */

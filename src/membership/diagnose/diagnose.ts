@@ -10,6 +10,7 @@ import type { Assessment } from '../assess/assessment.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
 import { draftConditions } from './conditions/conditions.ts';
+import { expiringToken } from './conditions/health.ts';
 import type { Reported, Results } from './conditions/results.ts';
 import { explain } from './explain.ts';
 import { diagnoseGuard } from './guard/guard.ts';
@@ -40,6 +41,7 @@ export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: Gua
     ...ofPods(absentees, results),
     ...ofMembers(members, results),
     ...results.guard.findings,
+    ...ofToken(results),
   ];
   return { conditions, members, absentees, findings: ranked(found) };
 }
@@ -76,4 +78,9 @@ function ofMembers(members: Diagnosis['members'], { context }: ClusterAssessment
     .map(({ target, refusal, message }) =>
       findingOf({ source: 'Member', cause: refusal.reason, subjects: [target.name || target.id] }, message),
     );
+}
+
+function ofToken(results: Results): readonly Finding[] {
+  const note = expiringToken(results);
+  return note === undefined ? [] : [findingOf({ source: 'Remark', cause: 'TokenExpiring', subjects: [] }, note)];
 }

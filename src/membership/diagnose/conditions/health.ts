@@ -2,7 +2,6 @@ import type { Message } from '../../../api/advice/message.ts';
 import { ranked } from '../../../api/advice/ranking.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import { describeCertificate, dueCertificates } from '../../../api/certificates.ts';
-import { tokenExpiryNote } from '../../../api/text.ts';
 import type { Reason } from '../../../api/reasons.ts';
 import { describeReplicaProblems } from '../../../api/replica-problems.ts';
 import { isTested } from '../../../api/stores.ts';
@@ -12,11 +11,12 @@ import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
 import { viewLabel } from '../../model/identity.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
+import { inWords } from '../advice/in-words.ts';
 import { outsideAdvice } from '../pods/outside.ts';
 import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../pods/quorum.ts';
-import type { Reported, Results } from './results.ts';
 import { blockedDeparture, membershipFault } from './members-sync.ts';
 import { whyRemovalsAreUnsupported } from './progress.ts';
+import type { Reported, Results } from './results.ts';
 
 interface Parts {
   readonly health: Reported;
@@ -62,8 +62,14 @@ function replicaProblems({ context, assessments }: Results): string | undefined 
   );
 }
 
-function expiringToken({ context: { facts } }: Results): string | undefined {
-  return facts.tokenExpiresAt === undefined ? undefined : tokenExpiryNote(formatTime(facts.tokenExpiresAt));
+/** While a static token nears its maximum TTL. */
+export function expiringToken({ context }: Results): Message | undefined {
+  const { tokenExpiresAt } = context.facts;
+  if (tokenExpiresAt === undefined) return undefined;
+  return sentences(
+    `The token in spec.admin.tokenSecretRef cannot be renewed beyond ${formatTime(tokenExpiresAt)}.`,
+    inWords('GrantAccess', { context }, 'Replace it with a periodic token, or use spec.admin.kubernetesAuth'),
+  );
 }
 
 function unverifiedAccess({ context }: Results): string | undefined {
