@@ -147,7 +147,7 @@ export class CertificateWatch {
     if (this.#isIdle) return read;
     const state = this.#stateOf(pod);
     const problem = read.kind === 'view' || isTlsFailure(read) ? this.#problemOf(state, read) : undefined;
-    const result = this.#withRotationAdvice(problem === undefined ? read : failed('tls', problem));
+    const result = this.#withRotationAdvice(problem ?? read);
     const last = result.kind === 'view' ? 'view' : isTlsFailure(result) ? 'tls' : 'other';
     // The other pods may have the same problem behind their open connections.
     if (last === 'tls' && state.last !== 'tls') this.recheckAll();
@@ -160,27 +160,24 @@ export class CertificateWatch {
     return this.#pods.size === 0 && this.#client?.pem === undefined;
   }
 
-  #problemOf(pod: PodState, read: ReadResult): string | undefined {
+  #problemOf(pod: PodState, read: ReadResult): ReadResult | undefined {
     const now = this.#clock.now().wall;
     const over = [...dependenciesIn(pod), ...this.#ownCertificates()].filter((each) => now >= endOf(each));
     const [expired] = mostUrgent(this.#statusOf(over));
     // Callers add the last full stop.
-    if (expired) return describeCertificate(expired).slice(0, -1);
+    if (expired) return failed('tls', describeCertificate(expired).slice(0, -1));
     // Without a CA in the spec, this is a setting that the operator lacks, and says nothing about the store.
     if (read.kind !== 'view' || this.#ca?.pem === undefined) return undefined;
     const [port] = pod.ports.entries().find(([, { handshake }]) => handshake.rejection === 'unknownCa') ?? [];
-    return port === undefined
-      ? undefined
-      : `TLS failed on port ${port}: the server certificate is signed by an unknown CA. ${tlsAdvice.unknownCa}`;
+    if (port === undefined) return undefined;
+    const message = `TLS failed on port ${port}: the server certificate is signed by an unknown CA. ${tlsAdvice.unknownCa}`;
+    return { ...failed('tls', message), isDistrust: true };
   }
 
   /** With a CA in the spec, a lack of trust more often comes from a Secret that changed under running pods. */
   #withRotationAdvice(result: ReadResult): ReadResult {
     if (result.kind !== 'failed' || this.#ca?.pem === undefined) return result;
-    const isDistrust = [tlsAdvice.unknownCa, tlsAdvice.clientCertificateRejected].some((advice) =>
-      result.message.endsWith(advice),
-    );
-    return isDistrust ? { ...result, message: `${result.message}. ${rotationAdvice}` } : result;
+    return result.isDistrust ? { ...result, message: `${result.message}. ${rotationAdvice}` } : result;
   }
 
   #ownCertificates(): readonly Dependency[] {

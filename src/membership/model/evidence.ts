@@ -258,6 +258,8 @@ export type ReadResult =
       readonly kind: 'failed';
       readonly failure: ReadFailure;
       readonly message: string;
+      /** One side of the TLS handshake does not trust the other's CA. */
+      readonly isDistrust?: true;
       /** Why the operator could not log in, if that is the cause. */
       readonly login?: LoginSymptom;
       /** If the node names its cluster without credentials. Another cluster's node rejects this one's. */

@@ -58,7 +58,12 @@ export function classifyReadError(error: unknown): ReadResult & { readonly kind:
   if (error instanceof InvalidResponse) return failed('invalid', error.message);
   if (!(error instanceof HttpError)) return failed('unreachable', describeError(error));
   const advice = error.tlsProblem ? tlsAdvice[error.tlsProblem] : error.code === 'reset' ? resetCauses : undefined;
-  return failed(failureByCode[error.code], advice === undefined ? error.message : `${error.message}. ${advice}`);
+  const result = failed(
+    failureByCode[error.code],
+    advice === undefined ? error.message : `${error.message}. ${advice}`,
+  );
+  const isDistrust = error.tlsProblem === 'unknownCa' || error.tlsProblem === 'clientCertificateRejected';
+  return isDistrust ? { ...result, isDistrust } : result;
 }
 
 /** A sidecar with strict mTLS closes connections from outside its mesh without a response. */

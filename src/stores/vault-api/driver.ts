@@ -119,8 +119,8 @@ async function logIn(node: AdminNode, request: LoginRequest): Promise<LoginResul
       : failed('forbidden', `Role ${role} issues tokens that cannot be renewed. Set its token_type to service`);
   } catch (error) {
     if (error instanceof StatusError) return classifyLoginFailure(error.response, request);
-    const { failure, message } = classifyReadError(error);
-    return failed(failure, `Login failed: ${message}`);
+    const result = classifyReadError(error);
+    return { ...result, message: `Login failed: ${result.message}` };
   }
 }
 
