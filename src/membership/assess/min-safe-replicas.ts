@@ -1,5 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { dataPolicyOf } from '../data/policies.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { knownMembers, memberNameFor, nameOf, podOrdinalOf } from '../model/identity.ts';
 import { desiredPodsOf, inRange, podName } from '../model/observation.ts';
 import type { Facts, PodFacts, SetFacts } from '../model/observation.ts';
@@ -107,8 +108,10 @@ export function sizeOf({ replicas, start }: SetFacts): { readonly replicas: numb
   return { replicas, ...(start > 0 && { start }) };
 }
 
+type StoredRow = NonNullable<RaftClusterStatus['statefulSets']>[number];
+
 /** A stored row with the current PVC retention policy. A request to the scale subresource does not show that to the guards. */
-export function withRetention(row: SetRow['row'], set: SetFacts | undefined): SetRow['row'] {
+export function withRetention(row: StoredRow, set: SetFacts | undefined): StoredRow {
   if (!set || row.scaleDownDeletesPVCs === set.deletesClaims) return row;
   const { scaleDownDeletesPVCs: _, ...rest } = row;
   return { ...rest, ...(set.deletesClaims === true && { scaleDownDeletesPVCs: true }) };
@@ -152,7 +155,10 @@ function isRolloutHeld(pods: readonly string[], { cluster, budgets }: RolloutFac
 
 /** The status of one StatefulSet of the spec. */
 export interface SetRow {
-  readonly row: NonNullable<RaftClusterStatus['statefulSets']>[number];
+  readonly row: Omit<StoredRow, 'minSafeCause' | 'scaleDownWarning'>;
+  /** Present if data, and not quorum, sets `minSafeReplicas`. */
+  readonly minSafeCause: Explanation | undefined;
+  readonly scaleDownWarning: Explanation | undefined;
   /** It has at least one pod, and its highest ordinal is not protected. */
   readonly mayShrink: boolean;
 }
@@ -169,10 +175,10 @@ export function setRows(context: Context): readonly SetRow[] {
     const own = voters.filter(({ name }) => podOrdinalOf(name, settings)?.set === memberSet.set);
     const size = set ? sizeOf(set) : lastKnownSize(memberSet, context);
     const { replicas } = size;
-    const warning = set && scaleDownWarning(set, context);
     const forQuorum = set ? quorumLimit(set, memberSet, margin, context) : replicas;
     const forData =
       set && (margin !== undefined || forQuorum < replicas) && dataPolicyOf(context).lowestSafeSize(set, context);
+    const byData = forData && forData.minSafeReplicas >= forQuorum ? forData : undefined;
     const row = {
       name: memberSet.set,
       ...(known?.uid !== undefined && { uid: known.uid }),
@@ -181,12 +187,12 @@ export function setRows(context: Context): readonly SetRow[] {
       ...(set?.deletesClaims === true && { scaleDownDeletesPVCs: true }),
       voters: own.length,
       liveVoters: own.filter(({ id }) => live.has(id)).length,
-      minSafeReplicas: forQuorum,
-      ...(forData && forData.minSafeReplicas >= forQuorum && forData),
-      ...(warning !== undefined && { scaleDownWarning: warning }),
+      minSafeReplicas: byData?.minSafeReplicas ?? forQuorum,
     };
     return {
       row,
+      minSafeCause: byData?.minSafeCause,
+      scaleDownWarning: set && scaleDownWarning(set, context),
       mayShrink: set !== undefined && replicas > 0 && !memberSet.protectedOrdinals.has(set.start + replicas - 1),
     };
   });

@@ -1,4 +1,4 @@
-import { text } from '../../api/advice/text.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 import { memberNameFor } from '../model/identity.ts';
@@ -66,19 +66,13 @@ export function unknownStartup(
 export function scaleDownWarning(
   { name, replicas, startup }: SetFacts,
   { traits: { joining } }: Pick<TemplateInputs, 'traits'>,
-): string | undefined {
-  if (!joining || replicas < 2) return undefined;
-  if (!startup) {
-    return (
-      `A scale-down of StatefulSet ${name} may not be reversible: the pod template does not show how its pods start. Check ` +
-      `that an empty pod joins the cluster (\`${joining.joinSetting}\`).`
-    );
-  }
-  if (startup.kind !== 'bootstraps') return undefined;
-  return (
-    `A scale-down of StatefulSet ${name} cannot be undone by scaling up: its pods join again only after you set ` +
-    `\`${joining.joinSetting}\` in the pod template.`
-  );
+): Explanation | undefined {
+  if (!joining || replicas < 2 || (startup && startup.kind !== 'bootstraps')) return undefined;
+  const state = startup
+    ? `A scale-down of StatefulSet ${name} cannot be undone by scaling up:`
+    : `A scale-down of StatefulSet ${name} may not be reversible: the pod template does not show how its pods start.`;
+  const found = { statefulSet: name, setting: joining.joinSetting, isKnown: startup !== undefined };
+  return sentences(state, symptom({ kind: 'ScaleDownOneWay', ...found }));
 }
 
 export function memberNameOf(set: SetFacts, ordinal: number, { settings }: Pick<TemplateInputs, 'settings'>): string {

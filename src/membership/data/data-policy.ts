@@ -83,5 +83,5 @@ interface EvacuationPolicy {
 
 export interface SafeSize {
   readonly minSafeReplicas: number;
-  readonly minSafeCause: string;
+  readonly minSafeCause: Explanation;
 }

@@ -1,4 +1,4 @@
-import { clipped } from '../../api/limits.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { DataPlacement, RemovalEffect } from '../model/evidence.ts';
@@ -82,11 +82,12 @@ function lastShardHolder(set: SetFacts, inputs: DataInputs): SafeSize | undefine
   const holders = names.map((name) => podOfMember(name, inputs.settings)).filter((pod) => pod !== undefined);
   const size = sizeToKeep(set, holders);
   if (size === 0) return undefined;
-  const state =
+  const pod = podName(set.name, set.start + size - 1);
+  const minSafeCause =
     placement.kind === 'known'
-      ? 'holds shards. Move its replicas to other members first'
-      : `may hold shards. Shard placement is unknown: ${placement.cause}`;
-  return { minSafeReplicas: size, minSafeCause: clipped(`Pod ${podName(set.name, set.start + size - 1)} ${state}.`) };
+      ? sentences(`Pod ${pod} holds shards.`, symptom({ kind: 'ShardsOnPod' }))
+      : text`Pod ${pod} may hold shards. Shard placement is unknown: ${evidence('the store', placement.cause)}.`;
+  return { minSafeReplicas: size, minSafeCause };
 }
 
 /** What a removal does to the member's data, by the version that all responding members report. */

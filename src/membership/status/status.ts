@@ -28,6 +28,7 @@ import type { RaftState } from '../views/raft-state.ts';
 import { selfReportOf } from '../views/self-report.ts';
 import { renderConditions } from './conditions.ts';
 import { storedFindings } from './findings.ts';
+import { renderSetRows } from './set-rows.ts';
 
 /** The whole new status, without the record of an action that is yet to begin. */
 export function renderStatus(
@@ -49,7 +50,7 @@ export function renderStatus(
     ...domainTolerances(liveVotersIn({ leader: known.leader, members }), context.raft.quorum),
     ...leadershipAfter(context),
     members,
-    statefulSets: assessed.setRows.map(({ row }) => row),
+    statefulSets: renderSetRows(assessed),
     absentees: diagnosis.absentees.slice(0, limits.absentees).map(({ pod, why, message }) => ({
       pod,
       why,

@@ -91,6 +91,12 @@ export const scalingAdvice: AdviceTable<ScalingSymptom> = {
       step({ kind: 'EditSpec', namespace }, { lead }, 'MayLoseData'),
     );
   },
+  ScaleDownOneWay: ({ statefulSet, setting, isKnown }) => {
+    const lead = isKnown
+      ? `its pods join again only after you set \`${setting}\` in the pod template`
+      : `Check that an empty pod joins the cluster (\`${setting}\`)`;
+    return text`${step({ kind: 'EditPodTemplate', statefulSet }, { lead })}`;
+  },
   OldPvcs: ({ pod, pvcs, isOfRemovedMember }, cluster) => {
     const { context } = cluster;
     const verdict = isOfRemovedMember && stopVerdict({ pvcs }, cluster);

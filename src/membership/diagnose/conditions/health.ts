@@ -175,8 +175,8 @@ export function scaleDownSafety(results: Results): Reported {
         };
   const warnings = [
     ...(tight.length > 0 ? memberlessSets(results) : []),
-    ...tight.flatMap(({ row }) => row.minSafeCause ?? []),
-    ...setRows.flatMap(({ row }) => row.scaleDownWarning ?? []),
+    ...tight.flatMap(({ minSafeCause }) => minSafeCause ?? []),
+    ...setRows.flatMap(({ scaleDownWarning }) => scaleDownWarning ?? []),
   ];
   return { ...finding, message: sentences(finding.message, ...warnings) };
 }

@@ -22,6 +22,13 @@ export type ScalingSymptom =
   | { readonly kind: 'ScalingForbidden' }
   | { readonly kind: 'SurplusPodStuck'; readonly pod: string }
   | { readonly kind: 'LastPodHoldsData' }
+  /** A pod could not join again without `setting`. Unless `isKnown`, the pod template does not show whether it has it. */
+  | {
+      readonly kind: 'ScaleDownOneWay';
+      readonly statefulSet: string;
+      readonly setting: string;
+      readonly isKnown: boolean;
+    }
   /** With `isOfRemovedMember`, the PVCs are verified to hold nothing that the cluster lacks. */
   | {
       readonly kind: 'OldPvcs';

@@ -120,10 +120,10 @@ function laterStepsFit({ to }: Step, scaling: ScalingContext): Refusal | undefin
 
 /** The limit that the guard enforces for others applies to the operator too. */
 function minSafeReplicas({ to }: Step, { set, setRows, context }: ScalingContext): Refusal | undefined {
-  const row = setRows.find((each) => each.row.name === set.name)?.row;
-  if (row && to >= row.minSafeReplicas) return undefined;
+  const found = setRows.find(({ row }) => row.name === set.name);
+  if (found && to >= found.row.minSafeReplicas) return undefined;
   // The member took on a group after the placement was read.
-  if (row?.minSafeCause !== undefined) return waiting(row.minSafeCause, context.now.monotonic + guardLag);
+  if (found?.minSafeCause !== undefined) return waiting(found.minSafeCause, context.now.monotonic + guardLag);
   return tooFewLive(set);
 }
 
