@@ -24,7 +24,7 @@ export function outOfRange(
     return refuse('Waiting', 'SetNotObserved', `StatefulSet ${podOrdinal.set} has not been read yet.`);
   if (set === 'absent') {
     if (decommission === 'open') return undefined;
-    const missing = symptom({ kind: 'MemberWithoutStatefulSet', member: id });
+    const missing = symptom({ kind: 'MemberWithoutStatefulSet', member: id, statefulSet: podOrdinal.set });
     return refuse('Blocked', 'TargetMissing', sentences(`StatefulSet ${podOrdinal.set} does not exist.`, missing));
   }
   if (inRange(set, podOrdinal.ordinal) && !formerDisk) {

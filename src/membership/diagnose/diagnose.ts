@@ -12,6 +12,7 @@ import { lastingProblemOf } from '../state/replica-problems.ts';
 import { draftConditions } from './conditions/conditions.ts';
 import { expiringToken } from './conditions/health.ts';
 import type { Reported, Results } from './conditions/results.ts';
+import { withDefaultStep } from './default-steps.ts';
 import { explain } from './explain.ts';
 import { diagnoseGuard } from './guard/guard.ts';
 import { memberMessage } from './member-message.ts';
@@ -37,7 +38,7 @@ export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: Gua
   }));
   const absentees = results.absentees.map((pod) => ({ ...pod, message: explain(pod.message, results) }));
   const found = [
-    ...ofConditions(conditions),
+    ...ofConditions(conditions, results),
     ...ofPods(absentees, results),
     ...ofMembers(members, results),
     ...results.guard.findings,
@@ -47,15 +48,17 @@ export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: Gua
 }
 
 /** The guard has its own findings. The other conditions only sum up the members and pods. */
-function ofConditions(conditions: Diagnosis['conditions']): readonly Finding[] {
+function ofConditions(conditions: Diagnosis['conditions'], cluster: ClusterAssessment): readonly Finding[] {
   const [health, stalled] = (['QuorumHealthy', 'Stalled'] as const).map((type) => conditions.get(type));
   const needsAttention = [
     [health?.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', health?.status !== 'True' && health],
     [stalled?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', stalled],
   ] as const;
-  return needsAttention.flatMap(([source, reported]) =>
-    reported ? findingOf({ source, cause: reported.reason, subjects: [] }, reported.message) : [],
-  );
+  return needsAttention.flatMap(([source, reported]) => {
+    if (!reported) return [];
+    const finding = findingOf({ source, cause: reported.reason, subjects: [] }, reported.message);
+    return source === 'Stalled' ? withDefaultStep(finding, reported.reason, cluster) : finding;
+  });
 }
 
 /** Without a verified leader, the finding on quorum gives the cause for all pods. */
@@ -68,16 +71,22 @@ function ofPods(absentees: Diagnosis['absentees'], { context }: ClusterAssessmen
     );
 }
 
-function ofMembers(members: Diagnosis['members'], { context }: ClusterAssessment): readonly Finding[] {
+function ofMembers(members: Diagnosis['members'], cluster: ClusterAssessment): readonly Finding[] {
+  const { context } = cluster;
   return members
     .filter(({ isDead }) => isDead || context.state.leader !== undefined)
     .filter(
-      ({ live, target, message }) =>
-        !live || lastingProblemOf(target.id, context) !== undefined || stepsIn(message).length > 0,
+      ({ live, target, refusal, message }) =>
+        !live ||
+        refusal.verdict === 'Blocked' ||
+        lastingProblemOf(target.id, context) !== undefined ||
+        stepsIn(message).length > 0,
     )
-    .map(({ target, refusal, message }) =>
-      findingOf({ source: 'Member', cause: refusal.reason, subjects: [target.name || target.id] }, message),
-    );
+    .map(({ target, refusal, message }) => {
+      const { verdict, reason } = refusal;
+      const finding = findingOf({ source: 'Member', cause: reason, subjects: [target.name || target.id] }, message);
+      return verdict === 'Blocked' || verdict === 'Unmanaged' ? withDefaultStep(finding, reason, cluster) : finding;
+    });
 }
 
 function ofToken(results: Results): readonly Finding[] {

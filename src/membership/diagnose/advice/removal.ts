@@ -17,8 +17,26 @@ export const removalAdvice: AdviceTable<RemovalSymptom> = {
     const lead = isDesired ? 'scale its pod away and run' : 'run';
     return text`${step(decommission([member], cluster), { condition: 'Once it is permanently gone', lead })}`;
   },
-  MemberWithoutStatefulSet: ({ member }, cluster) =>
-    inWords('EditSpec', cluster, `Create it, or add ${member} to spec.decommission if the member is permanently gone`),
+  MemberWithoutStatefulSet: ({ member, statefulSet }, cluster) => {
+    const { state, settings } = cluster.context;
+    // One patch for all of them, because a second would replace the list of the first.
+    const members = cluster.assessments
+      .filter(({ target }) => target.podOrdinal?.set === statefulSet && !settings.decommission.includes(target.id))
+      .map(({ target }) => target.id);
+    // Without a leader no member can be removed, so only the StatefulSet helps.
+    if (!state.leader || !members.includes(member))
+      return inWords(
+        'EditSpec',
+        cluster,
+        `Create it, or add ${member} to spec.decommission if the member is permanently gone`,
+      );
+    const words = {
+      condition: 'If its members are permanently gone',
+      lead: 'run',
+      tail: '. Otherwise, create it again.',
+    };
+    return text`${step(decommission(members, cluster), words)}`;
+  },
   NameShared: ({ member }, cluster) =>
     member === undefined
       ? inWords('EditSpec', cluster, 'Add the ID of the dead one to spec.decommission')

@@ -3,7 +3,7 @@ export type RemovalSymptom =
   /** Only a user can know that the member is permanently gone. */
   | { readonly kind: 'MayBeGone'; readonly member: string }
   | { readonly kind: 'OutlivedPod'; readonly member: string; readonly isDesired: boolean }
-  | { readonly kind: 'MemberWithoutStatefulSet'; readonly member: string }
+  | { readonly kind: 'MemberWithoutStatefulSet'; readonly member: string; readonly statefulSet: string }
   /** Another member has its name. Without `member`, `spec.decommission` lists that name. */
   | { readonly kind: 'NameShared'; readonly member?: string }
   | { readonly kind: 'MayRunInOtherPod' }

@@ -1,0 +1,68 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { commandLine, restoreCommand } from '../../../src/api/advice/command.ts';
+import { plainShell } from '../../../src/api/advice/commands/builder.ts';
+import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
+import { stalledReasons } from '../../../src/api/stalled-reasons.ts';
+import type { StoredFinding } from '../../../src/api/status-findings.ts';
+import { assess } from '../../../src/membership/assess/assess.ts';
+import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
+import { withDefaultStep } from '../../../src/membership/diagnose/default-steps.ts';
+import { settled, withReader } from '../checks/row.ts';
+import { rowsOf } from '../checks/rows.ts';
+import { rows } from '../plan/check-rows.ts';
+import { tables } from '../plan/check-tables.ts';
+import { proofs } from '../proof.ts';
+
+const site = { namespace: 'db', raftCluster: 'arc' };
+
+/** It says why it has no step, or the plugin can rebuild every step from the status. */
+function isAnswered({ steps = [], noStep }: StoredFinding): boolean {
+  return steps.length > 0 ? steps.every((step) => restoreCommand({ ...step, ...site })) : noStep !== undefined;
+}
+
+const blocking = removalChecks
+  .flatMap(([check]) => rowsOf(check, proofs[0]))
+  .filter(({ expected }) => /^(Blocked|Unmanaged)/.test(expected));
+
+test.each(blocking)('$expected has a step, or says why not: $name', ({ given, member }) => {
+  const world = given();
+  const { findings = [], members = [], leader } = world.reconcile().status;
+  const { id, name = id } = members.find((row) => row.id === world.id(member)) ?? { id: member };
+  const own = findings.filter(({ source, subjects }) => source === 'Member' && subjects?.[0] === name);
+  // Without a leader, the finding on quorum stands for the members.
+  if (leader !== undefined) expect(own).toHaveLength(1);
+  expect([...own, ...stalledIn({ findings })].filter((finding) => !isAnswered(finding))).toEqual([]);
+});
+
+describe.each(tables)('$title', ({ names, passing, by }) => {
+  test.each(names)('a stall on %s has a step', (name) => {
+    const world = rows[name][0](passing(), 5 + by);
+    world.reconcile();
+    const { status } = world.after(601_000).reconcile();
+    expect(stalledIn(status).filter((finding) => !isAnswered(finding))).toEqual([]);
+  });
+});
+
+function stalledIn({ findings = [] }: RaftClusterStatus): readonly StoredFinding[] {
+  return findings.filter(({ source }) => source === 'Stalled');
+}
+
+test.each(Object.keys(stalledReasons) as (keyof typeof stalledReasons)[])(
+  'no stall for %s is left unanswered',
+  (cause) => {
+    const bare = { source: 'Stalled', cause, subjects: [], state: 'Stalled.', steps: [] };
+    const { steps, noStep } = withDefaultStep(bare, cause, assess(settled().context()));
+    expect(steps.length > 0).toBe(noStep === undefined);
+  },
+);
+
+test('one command decommissions all members of a deleted StatefulSet', () => {
+  const { findings = [] } = withReader().member('reader-1').missing('reader').settled().reconcile().status;
+  const [step] = findings.find(({ subjects }) => subjects?.[0] === 'reader-0')?.steps ?? [];
+  const command = step && restoreCommand({ ...step, ...site });
+  expect(step?.condition).toBe('If its members are permanently gone');
+  expect(command && commandLine(command, plainShell)).toBe(
+    `kubectl patch raft arc -n db --field-manager=raft-manual --type=merge -p '{"spec":{"decommission":["reader-0","reader-1"]}}'`,
+  );
+});
