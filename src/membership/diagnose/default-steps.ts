@@ -1,5 +1,6 @@
 import type { Finding } from '../../api/advice/finding.ts';
 import { stepsIn } from '../../api/advice/message.ts';
+import { step } from '../../api/advice/step.ts';
 import type { Reason } from '../../api/reasons.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import { inWords } from './advice/in-words.ts';
@@ -38,4 +39,10 @@ export function withDefaultStep(finding: Finding, reason: Reason, cluster: Clust
   if (typeof found === 'string') return { ...finding, noStep: found };
   const [kind, lead, condition] = found;
   return { ...finding, steps: stepsIn(inWords(kind, cluster, lead, condition)) };
+}
+
+/** The only finding while the spec is invalid, because nothing is polled. */
+export function invalidSpecFinding(state: string): Finding {
+  const steps = [step({ kind: 'CorrectSpec' }, { lead: 'Correct the spec of the RaftCluster' })];
+  return { source: 'Stalled', cause: 'InvalidSpec', subjects: [], state, steps };
 }

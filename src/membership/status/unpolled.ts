@@ -3,6 +3,7 @@ import { formatTime } from '../../ports/wall-time.ts';
 import { deletionGuardAfter } from '../assess/deletion-guard.ts';
 import { knownSet, sizeOf, withRetention } from '../assess/min-safe-replicas.ts';
 import type { SetRow } from '../assess/min-safe-replicas.ts';
+import { invalidSpecFinding } from '../diagnose/default-steps.ts';
 import { diagnoseGuard } from '../diagnose/guard/guard.ts';
 import type { Budget } from '../model/budget.ts';
 import { wasSuspended } from '../model/stored-conditions.ts';
@@ -44,6 +45,7 @@ export function invalidSpecStatus(invalid: string, context: Pick<Context, 'facts
   ] as const;
   return {
     ...withoutLiveCounts(status),
+    ...storedFindings([invalidSpecFinding(finding.message)]),
     observedGeneration: generation,
     ...handled(facts.cluster),
     ...(status.disruptionGuard && own && { disruptionGuard: { ...status.disruptionGuard, ...enforcedBy(own) } }),

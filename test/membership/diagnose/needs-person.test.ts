@@ -3,16 +3,13 @@ import { describe, expect, test } from '@jest/globals';
 import { commandLine, restoreCommand } from '../../../src/api/advice/command.ts';
 import { plainShell } from '../../../src/api/advice/commands/builder.ts';
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
-import { stalledReasons } from '../../../src/api/stalled-reasons.ts';
 import type { StoredFinding } from '../../../src/api/status-findings.ts';
-import { assess } from '../../../src/membership/assess/assess.ts';
 import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
-import { withDefaultStep } from '../../../src/membership/diagnose/default-steps.ts';
+import { invalidSpecStatus } from '../../../src/membership/status/unpolled.ts';
 import { settled, withReader } from '../checks/row.ts';
 import { rowsOf } from '../checks/rows.ts';
 import { rows } from '../plan/check-rows.ts';
 import { tables } from '../plan/check-tables.ts';
-import { proofs } from '../proof.ts';
 
 const site = { namespace: 'db', raftCluster: 'arc' };
 
@@ -21,8 +18,11 @@ function isAnswered({ steps = [], noStep }: StoredFinding): boolean {
   return steps.length > 0 ? steps.every((step) => restoreCommand({ ...step, ...site })) : noStep !== undefined;
 }
 
+/** Something is being deleted, or the cause is not the member. */
+const mayLackStep = ['InvalidSpec', 'TargetMissing', 'TargetIsLeader', 'ViewsDisagree'];
+
 const blocking = removalChecks
-  .flatMap(([check]) => rowsOf(check, proofs[0]))
+  .flatMap(([check]) => rowsOf(check, 'comparison'))
   .filter(({ expected }) => /^(Blocked|Unmanaged)/.test(expected));
 
 test.each(blocking)('$expected has a step, or says why not: $name', ({ given, member }) => {
@@ -30,8 +30,10 @@ test.each(blocking)('$expected has a step, or says why not: $name', ({ given, me
   const { findings = [], members = [], leader } = world.reconcile().status;
   const { id, name = id } = members.find((row) => row.id === world.id(member)) ?? { id: member };
   const own = findings.filter(({ source, subjects }) => source === 'Member' && subjects?.[0] === name);
+  const withoutStep = own.filter(({ steps }) => !steps).map(({ cause }) => cause);
   // Without a leader, the finding on quorum stands for the members.
-  if (leader !== undefined) expect(own).toHaveLength(1);
+  if (leader !== undefined)
+    expect([own.length, withoutStep.filter((cause) => !mayLackStep.includes(cause))]).toEqual([1, []]);
   expect([...own, ...stalledIn({ findings })].filter((finding) => !isAnswered(finding))).toEqual([]);
 });
 
@@ -48,14 +50,18 @@ function stalledIn({ findings = [] }: RaftClusterStatus): readonly StoredFinding
   return findings.filter(({ source }) => source === 'Stalled');
 }
 
-test.each(Object.keys(stalledReasons) as (keyof typeof stalledReasons)[])(
-  'no stall for %s is left unanswered',
-  (cause) => {
-    const bare = { source: 'Stalled', cause, subjects: [], state: 'Stalled.', steps: [] };
-    const { steps, noStep } = withDefaultStep(bare, cause, assess(settled().context()));
-    expect(steps.length > 0).toBe(noStep === undefined);
-  },
-);
+test('an invalid spec has a step', () => {
+  const status = invalidSpecStatus('spec.replicas is too large.', settled().context());
+  expect(stalledIn(status)).toMatchObject([{ cause: 'InvalidSpec', steps: [{ kind: 'CorrectSpec' }] }]);
+});
+
+test('a size that another client set can be kept or reverted', () => {
+  const world = settled(5).spec({ replicas: 5 });
+  world.reconcile();
+  expect(stalledIn(world.scale('arc', 4).reconcile().status)).toMatchObject([
+    { cause: 'ScalingOverruled', steps: [{ kind: 'ScaleRaftCluster', replicas: 4 }, { kind: 'Reconcile' }] },
+  ]);
+});
 
 test('one command decommissions all members of a deleted StatefulSet', () => {
   const { findings = [] } = withReader().member('reader-1').missing('reader').settled().reconcile().status;

@@ -16,6 +16,7 @@ export const specCommands = {
   UnsetReplicas: stored('Changes', named('namespace', 'raftCluster'), (names, shell) =>
     patch(names, { replicas: null }, shell),
   ),
+  CorrectSpec: stored<object>('Changes', named(), () => undefined),
   EditSpec: stored('Changes', named('namespace'), () => undefined),
 } as const;
 

@@ -32,7 +32,7 @@ export const removalAdvice: AdviceTable<RemovalSymptom> = {
       );
     const words = {
       condition: 'If its members are permanently gone',
-      lead: 'run',
+      lead: 'add them to spec.decommission with',
       tail: '. Otherwise, create it again.',
     };
     return text`${step(decommission(members, cluster), words)}`;
