@@ -24,7 +24,7 @@ export const retiredSet = scenario(
     await zone.delete('Background');
     const decommission: string[] = [];
     for (const voters of [5, 4]) {
-      const { conditions = [] } = await raft.shows(
+      const { findings = [] } = await raft.shows(
         `TargetMissing with ${voters} voters`,
         (status) =>
           status.voters === voters &&
@@ -32,8 +32,9 @@ export const retiredSet = scenario(
           status.conditions?.some(({ type, reason }) => type === 'Ready' && reason === 'TargetMissing') === true,
       );
       expect(await row()).toMatch(/^arc +.*False .*TargetMissing/);
-      const advice = conditions.find(({ type }) => type === 'Ready')?.message ?? '';
-      decommission.push(/add (\S+) to spec\.decommission/.exec(advice)?.[1] ?? advice);
+      const advised = findings.flatMap(({ steps = [] }) => steps).find(({ kind }) => kind === 'Decommission');
+      expect(advised?.values?.toSorted()).toEqual(retired);
+      decommission.push(String(advised?.values?.find((id) => !decommission.includes(id))));
       await raft.apply({ members, decommission });
     }
 

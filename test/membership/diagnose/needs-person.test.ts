@@ -6,10 +6,12 @@ import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import type { StoredFinding } from '../../../src/api/status-findings.ts';
 import { removalChecks } from '../../../src/membership/checks/removal-checks.ts';
 import { invalidSpecStatus } from '../../../src/membership/status/unpolled.ts';
-import { settled, withReader } from '../checks/row.ts';
+import { settled } from '../checks/row.ts';
 import { rowsOf } from '../checks/rows.ts';
+import { cluster } from '../cluster.ts';
 import { rows } from '../plan/check-rows.ts';
 import { tables } from '../plan/check-tables.ts';
+import { applyStep, scalingTo } from '../plan/scaling-clusters.ts';
 
 const site = { namespace: 'db', raftCluster: 'arc' };
 
@@ -56,19 +58,27 @@ test('an invalid spec has a step', () => {
 });
 
 test('a size that another client set can be kept or reverted', () => {
-  const world = settled(5).spec({ replicas: 5 });
+  const world = scalingTo(4);
+  applyStep(world);
   world.reconcile();
-  expect(stalledIn(world.scale('arc', 4).reconcile().status)).toMatchObject([
-    { cause: 'ScalingOverruled', steps: [{ kind: 'ScaleRaftCluster', replicas: 4 }, { kind: 'Reconcile' }] },
+  expect(stalledIn(world.scale('arc', 5).reconcile().status)).toMatchObject([
+    { cause: 'ScalingOverruled', steps: [{ kind: 'ScaleRaftCluster', replicas: 5 }, { kind: 'Reconcile' }] },
   ]);
 });
 
 test('one command decommissions all members of a deleted StatefulSet', () => {
-  const { findings = [] } = withReader().member('reader-1').missing('reader').settled().reconcile().status;
-  const [step] = findings.find(({ subjects }) => subjects?.[0] === 'reader-0')?.steps ?? [];
+  const { findings = [] } = cluster()
+    .set('arc')
+    .voters(3)
+    .set('zone', { replicas: 2 })
+    .voters(2, 'zone')
+    .polledFor(0)
+    .missing('zone')
+    .reconcile().status;
+  const [step] = findings.find(({ subjects }) => subjects?.[0] === 'zone-0')?.steps ?? [];
   const command = step && restoreCommand({ ...step, ...site });
   expect(step?.condition).toBe('If its members are permanently gone');
   expect(command && commandLine(command, plainShell)).toBe(
-    `kubectl patch raft arc -n db --field-manager=raft-manual --type=merge -p '{"spec":{"decommission":["reader-0","reader-1"]}}'`,
+    `kubectl patch raft arc -n db --field-manager=raft-manual --type=merge -p '{"spec":{"decommission":["zone-0","zone-1"]}}'`,
   );
 });

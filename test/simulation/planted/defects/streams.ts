@@ -154,8 +154,8 @@ export const streamDefects: readonly Defect[] = [
   }),
   defect('minSafeReplicas ignores streams', 'the scale-down guard lets the only copy stop', '63f', {
     file: 'src/membership/assess/min-safe-replicas.ts',
-    find: 'forData && forData.minSafeReplicas >= forQuorum ? forData : ',
-    replace: '',
+    find: 'forData && forData.minSafeReplicas >= forQuorum ? forData : undefined',
+    replace: 'undefined',
   }),
   defect('the rejoin delay is not known', 'a wait is reported as a missing member', '62a', {
     file: 'src/stores/nats/driver.ts',
