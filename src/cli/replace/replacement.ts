@@ -5,6 +5,7 @@ import { render } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
+import { explain } from '../../membership/diagnose/explain.ts';
 import { replacementVerdict } from '../../membership/diagnose/stop-verdict.ts';
 import { firstFailure } from '../../membership/model/check.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
@@ -44,9 +45,10 @@ export function replacementOf(
   const risks = dataRisks(subject);
   const passing = risks.find(({ isLasting }) => !isLasting);
   if (passing) return refused(subject, unverified(passing.message));
-  const losses = [...risks.map(({ message }) => message), ...(procedure.losses ?? [])].map((loss) =>
-    inTermsOfFlags(loss),
-  );
+  const losses = [
+    ...risks.map(({ message, remedy }) => render(explain(sentences(message, remedy), subject.cluster))),
+    ...(procedure.losses ?? []),
+  ].map((loss) => inTermsOfFlags(loss));
   const isLossy = losses.length > 0;
   if (isLossy && !acceptsLosses) {
     const advice =

@@ -1,11 +1,12 @@
+import { sentences, text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { explain } from '../../membership/diagnose/explain.ts';
+import type { Moment } from '../../membership/model/observation.ts';
 import { nonMemberPods, nonVoterPods } from '../../membership/plan/disruption/restart/request.ts';
 import { planRestart, podsToRepair } from '../../membership/plan/disruption/restart/restart.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import type { Hold } from '../../membership/plan/disruption/rollout/hold.ts';
-import type { Moment } from '../../membership/model/observation.ts';
 import { Refusal } from '../io/outcome.ts';
 import { seedAdvice } from './rejoin.ts';
 import type { Selection } from './selection.ts';
@@ -39,8 +40,8 @@ export function refusalFor(
   cluster: ClusterAssessment,
 ): Refusal {
   if (isAcceptable !== true) return new Refusal(explain(message, cluster));
-  const lost = losses.map((loss) => loss.message).join(' ');
-  return new Refusal(`${lost} To restart anyway and lose data, pass --accept-data-loss.`);
+  const lost = explain(sentences(...losses.map((loss) => sentences(loss.message, loss.remedy))), cluster);
+  return new Refusal(text`${lost} To restart anyway and lose data, pass --accept-data-loss.`);
 }
 
 /** What a finished restart has verified. */

@@ -105,18 +105,20 @@ export function soleOwner(_: Target, { facts, settings }: Context): Refusal | un
   return conflict === undefined ? undefined : refuse('Blocked', 'TargetConflict', conflict);
 }
 
+export function conflictIn(facts: Facts, settings: Settings): Explanation | undefined {
+  const rival = describeRival(facts, settings);
+  return rival && sentences(rival, symptom({ kind: 'StatefulSetShared' }));
+}
+
 /** Describes an older RaftCluster that lists a StatefulSet of this one. At equal age, the smaller name is older. */
-export function conflictIn({ cluster, otherClusters }: Facts, { statefulSets }: Settings): string | undefined {
+export function describeRival({ cluster, otherClusters }: Facts, { statefulSets }: Settings): string | undefined {
   if (otherClusters.length === 0) return undefined;
   const [oldest] = otherClusters
     .filter((rival) => isOlder(rival, cluster) && statefulSets.some(({ set }) => rival.sets.includes(set)))
     .toSorted((a, b) => (isOlder(a, b) ? -1 : 1));
   if (!oldest) return undefined;
   const shared = statefulSets.filter(({ set }) => oldest.sets.includes(set)).map(({ set }) => set);
-  return (
-    `StatefulSet ${shared.join(', ')} is already managed by the older RaftCluster ${oldest.name}. Delete one of ` +
-    'the two RaftClusters, or remove the StatefulSet from one.'
-  );
+  return `StatefulSet ${shared.join(', ')} is already managed by the older RaftCluster ${oldest.name}.`;
 }
 
 interface Named {

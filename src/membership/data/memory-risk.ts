@@ -1,9 +1,10 @@
-import { commandLine } from '../../api/advice/command.ts';
-import { plainShell } from '../../api/advice/commands/builder.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
 import type { ReplicaGroup } from '../model/evidence.ts';
+import { symptom } from '../model/explanation.ts';
+import type { Symptom } from '../model/explanation.ts';
 import type { StopRisk } from './data-policy.ts';
-import { commandFor } from './manual-steps.ts';
+import { needsUser } from './manual-steps.ts';
 
 export interface Holder {
   readonly pod: string;
@@ -21,10 +22,10 @@ function erasedGroups(held: readonly ReplicaGroup[], { pod, id, noun }: Holder):
   const erased = held.filter(({ isInMemory, replicas }) => isInMemory === true && replicas === 1);
   if (erased.length === 0) return undefined;
   const harm = `A restart would erase ${noun}s whose only copy is in the memory of pod ${pod}: ${namesOf(erased)}.`;
-  return { of: riskTo('groups', erased), ...lasting(`${harm} Raise their replicas to 3 first.`, erased, id) };
+  return { of: riskTo('groups', erased), ...lasting(harm, { kind: 'GroupsOnlyInMemory' }, erased, id) };
 }
 
-function resetConsumers(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
+function resetConsumers(held: readonly ReplicaGroup[], { pod, id }: Holder): StopRisk | undefined {
   const reset = held.flatMap((group) =>
     (group.volatileConsumers ?? [])
       .filter(({ member, isSingle }) => member === id && isSingle)
@@ -33,8 +34,8 @@ function resetConsumers(held: readonly ReplicaGroup[], { pod, id, noun }: Holder
   if (reset.length === 0) return undefined;
   const small = reset.map(({ group }) => group).filter(({ replicas }) => replicas === 1);
   const harm = `A restart would reset durable consumers whose only copy is in the memory of pod ${pod}: ${namesOf(reset)}.`;
-  const message = `${harm} Raise their replicas${small.length > 0 ? `, and those of their ${noun}s,` : ''} first.`;
-  return { of: riskTo('consumers', reset), ...lasting(message, small, id) };
+  const found = { kind: 'ConsumersOnlyInMemory', haveSingleGroups: small.length > 0 } as const;
+  return { of: riskTo('consumers', reset), ...lasting(harm, found, small, id) };
 }
 
 function droppedMessages(held: readonly ReplicaGroup[], { pod, id, noun }: Holder): StopRisk | undefined {
@@ -42,7 +43,7 @@ function droppedMessages(held: readonly ReplicaGroup[], { pod, id, noun }: Holde
   const [first] = dropping;
   if (!first) return undefined;
   const harm = `A restart would lose messages of ${noun}s with a consumer in the memory of pod ${pod}: ${namesOf(dropping)}.`;
-  return { of: riskTo('messages', dropping), message: `${harm} ${describeRemedy(first, id)}`, isLasting: true };
+  return { of: riskTo('messages', dropping), message: harm, remedy: sentences(needsUser(first, id)), isLasting: true };
 }
 
 /** The configuration shows more replicas before they have the data. */
@@ -55,18 +56,11 @@ function unfinishedCopies(held: readonly ReplicaGroup[], { id }: Holder): StopRi
   return { message: `Waiting for the new replicas of ${namesOf(changing)}.`, isLasting: false };
 }
 
-/** `raised` are the groups whose replicas the message advises to raise. */
-function lasting(message: string, raised: readonly ReplicaGroup[], member: string): StopRisk {
+/** `raised` are the groups that need more replicas. */
+function lasting(message: string, found: Symptom, raised: readonly ReplicaGroup[], member: string): StopRisk {
   const lossy = raised.find(({ immovable }) => immovable?.losesData === true);
-  if (!lossy?.immovable) return { message, isLasting: true };
-  return { message: `${message} ${lossy.immovable.cause}. ${describeRemedy(lossy, member)}`, isLasting: true };
-}
-
-function describeRemedy(group: ReplicaGroup, member: string): string {
-  const move = commandFor(group, member);
-  return [group.immovable?.remedy, move && `As ${move.user}, run \`${commandLine(move.command, plainShell)}\`.`]
-    .filter(Boolean)
-    .join(' ');
+  const obstacle = lossy?.immovable && sentences(`${lossy.immovable.cause}.`, needsUser(lossy, member));
+  return { message, remedy: sentences(symptom(found), obstacle), isLasting: true };
 }
 
 /** See `StopRisk.of`. */

@@ -56,7 +56,7 @@ export function stopVerdict(deletion: Deletion, cluster: ClusterAssessment): Sto
   if (steps.some((step) => logHeldElsewhere(step, erased))) return undefined;
   // If the rule would let the pod lose its storage, it does not matter that the storage is unknown.
   const known = judge((step) => erasedIfUnknown(storageOf(step)));
-  const losses = steps.flatMap((step) => firstFailure(dataChecks, step, known)?.message ?? []);
+  const losses = steps.flatMap((step) => firstFailure(dataChecks, step, known)?.risk ?? []);
   const loss = losses.length > 0 ? `That may lose data. ${losses.join(' ')}` : undefined;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
   return { loss } as StopVerdict;

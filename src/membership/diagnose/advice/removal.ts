@@ -1,10 +1,12 @@
 import type { Command } from '../../../api/advice/command.ts';
+import type { Message } from '../../../api/advice/message.ts';
 import { step, stoppingStep } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
 import { namingAdvice } from '../../model/identity.ts';
 import type { RemovalSymptom } from '../../model/symptoms/removal.ts';
+import type { Context } from '../../state/context.ts';
 import { keepsVolumes } from '../../views/volumes.ts';
 import { stopVerdict } from '../stop-verdict.ts';
 import { inWords } from './in-words.ts';
@@ -67,8 +69,7 @@ export const removalAdvice: AdviceTable<RemovalSymptom> = {
         ),
     );
   },
-  StatefulSetShared: (_, cluster) =>
-    inWords('EditMemberSets', cluster, 'Delete one of the two RaftClusters, or remove the StatefulSet from one'),
+  StatefulSetShared: (_, { context }) => adviceOnRival(context),
   OrdinalProtected: ({ hasLostDisk }, cluster) =>
     hasLostDisk
       ? inWords(
@@ -100,6 +101,15 @@ export const removalAdvice: AdviceTable<RemovalSymptom> = {
     return text`${stoppingStep(deletion, { condition: 'Before you scale up', lead: 'run', tail }, verdict)}`;
   },
 };
+
+/** The guard gives it too, even without a poll. */
+export function adviceOnRival(context: Pick<Context, 'settings'>): Message {
+  return inWords(
+    'EditMemberSets',
+    { context },
+    'Delete one of the two RaftClusters, or remove the StatefulSet from one',
+  );
+}
 
 function decommission(members: readonly string[], { context }: ClusterAssessment): Command<'Decommission'> {
   const { namespace, decommission: listed } = context.settings;

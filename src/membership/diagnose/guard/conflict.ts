@@ -6,11 +6,13 @@ import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { dataPolicyOf } from '../../data/policies.ts';
 import type { BudgetFailure, OtherBudgetConflict } from '../../plan/disruption/outcome.ts';
 import { ordinalIn } from '../../views/responses.ts';
+import { adviceOnRival } from '../advice/removal.ts';
 import { siteOf } from './overrides.ts';
 import type { Unpolled } from './overrides.ts';
 
 /** Why the operator cannot have its own budget, and the remedy. */
 export function describeConflict(conflict: BudgetFailure, context: Unpolled): Message {
+  if (conflict.kind === 'rival') return sentences(conflict.message, adviceOnRival(context));
   if ('message' in conflict) return conflict.message;
   if (conflict.kind === 'nameTaken') return describeTakenName(context);
   const { other, isActive } = conflict;

@@ -1,7 +1,7 @@
 import { budgetNameOf, uncheckedRisk } from '../../../api/disruption-guard.ts';
 import { limits } from '../../../api/limits.ts';
 import type { RaftClusterStatus } from '../../../api/raftcluster.ts';
-import { conflictIn } from '../../checks/identity-checks.ts';
+import { describeRival } from '../../checks/identity-checks.ts';
 import { changeOf } from '../../model/budget.ts';
 import type { Budget, BudgetChange, KnownBudgets } from '../../model/budget.ts';
 import type { Member } from '../../model/evidence.ts';
@@ -162,7 +162,7 @@ function budgetConflict(
   { isActive, canTakeOver }: Readiness,
 ): BudgetConflict | undefined {
   const { facts, settings } = context;
-  const rival = conflictIn(facts, settings);
+  const rival = describeRival(facts, settings);
   if (rival !== undefined) return { kind: 'rival', message: rival };
   const voters = members.filter(isVoter);
   const guarded = new Set([...podsOfMembers(voters, settings), ...(own?.pods.keys() ?? [])]);

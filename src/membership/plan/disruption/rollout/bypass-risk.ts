@@ -50,7 +50,7 @@ function quorumRiskOf(set: SetFacts, rolling: RolloutContext): string | undefine
 export function dataRiskOf(steps: readonly RolloutStep[], rolling: RolloutContext): string | undefined {
   const risks = steps.map((step) => {
     if (keepsNoData(step.pod, rolling.context)) return undefined;
-    return firstFailure(dataChecks, step, rolling)?.message ?? describeVolatile(step.pod, rolling.context);
+    return firstFailure(dataChecks, step, rolling)?.risk ?? describeVolatile(step.pod, rolling.context);
   });
   return risks.find((risk) => risk !== undefined);
 }

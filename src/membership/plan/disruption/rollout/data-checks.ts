@@ -1,9 +1,11 @@
+import { sentences } from '../../../../api/advice/text.ts';
 import type { StopRisk } from '../../../data/data-policy.ts';
 import { dataPolicyOf } from '../../../data/policies.ts';
+import type { CheckTable } from '../../../model/check.ts';
 import type { PodFacts } from '../../../model/observation.ts';
 import type { Context } from '../../../state/context.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
-import type { Hold, PodChecks } from './hold.ts';
+import type { Hold } from './hold.ts';
 import { wasNeverLive } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 
@@ -12,28 +14,35 @@ export const dataChecks = [
   ['storageKnown', storageKnown],
   ['pvcStays', pvcStays],
   ['noOnlyCopy', noOnlyCopy],
-] as const satisfies PodChecks<string>;
+] as const satisfies CheckTable<RolloutStep, RolloutContext, DataHold>;
 
-function storageKnown({ pod }: RolloutStep, { context }: RolloutContext): Hold<string> | undefined {
+interface DataHold extends Hold {
+  /** The message without its remedy, for a warning. */
+  readonly risk: string;
+}
+
+function storageKnown({ pod }: RolloutStep, { context }: RolloutContext): DataHold | undefined {
   const storage = context.facts.storage?.get(pod.uid);
   if (!storage) return untilReread('wait', `Checking the storage of pod ${pod.name}.`, context);
   if (storage.kind !== 'unknown') return undefined;
   return untilReread('wait', `Cannot check the storage of pod ${pod.name}: ${storage.cause}.`, context);
 }
 
-function pvcStays({ pod }: RolloutStep, { context }: RolloutContext): Hold<string> | undefined {
+function pvcStays({ pod }: RolloutStep, { context }: RolloutContext): DataHold | undefined {
   const storage = context.facts.storage?.get(pod.uid);
   if (storage?.kind !== 'deleting') return undefined;
   const message = `${mayNotSurvive(pod, storage.cause)} The volume is deleted once the pod stops. Back up its data first.`;
   return untilReread('lasting', message, context);
 }
 
-function noOnlyCopy(step: RolloutStep, rolling: RolloutContext): Hold<string> | undefined {
+function noOnlyCopy(step: RolloutStep, rolling: RolloutContext): DataHold | undefined {
   const risks = onlyCopiesOn(step, rolling);
   const risk = risks.find(({ isLasting }) => isLasting) ?? risks[0];
   if (!risk) return undefined;
   const hold = untilReread('wait', risk.message, rolling.context);
-  return risk.isLasting ? { ...hold, kind: 'lasting', isAcceptable: true } : hold;
+  return risk.isLasting
+    ? { ...hold, kind: 'lasting', message: sentences(risk.message, risk.remedy), isAcceptable: true }
+    : hold;
 }
 
 /** Data that may exist only in one pod. */
@@ -76,6 +85,6 @@ function mayNotSurvive({ name }: PodFacts, cause: string): string {
 /** Milliseconds until storage and placement are read again. No event reports their changes. */
 const rereadAfter = 5000;
 
-function untilReread(kind: Hold['kind'], message: string, { now }: Context): Hold<string> {
-  return { kind, message, until: now.monotonic + rereadAfter };
+function untilReread(kind: Hold['kind'], message: string, { now }: Context): DataHold {
+  return { kind, message, risk: message, until: now.monotonic + rereadAfter };
 }
