@@ -1,7 +1,6 @@
 import { z } from 'zod';
 
 import { disruptionGuardKey, liftedValue } from './disruption-guard.ts';
-import { sh } from './shell.ts';
 
 /** With the value `true` on a suspended RaftCluster, its StatefulSets may be scaled to 0. */
 export const hibernationAnnotation = 'raftcluster.dev/allow-hibernation';
@@ -10,11 +9,6 @@ export const hibernationAnnotation = 'raftcluster.dev/allow-hibernation';
 export const requestAnnotation = 'raftcluster.dev/requestedAt';
 /** The equivalent annotation of Flux. */
 export const fluxAnnotation = 'reconcile.fluxcd.io/requestedAt';
-
-/** The command that requests a reconcile. */
-export function requestCommand({ name }: { readonly name: string }, namespace: string): string {
-  return sh`kubectl raft reconcile ${name} -n ${namespace}`;
-}
 
 /** The only annotations that decoding keeps. */
 export const requestAnnotations = z

@@ -1,4 +1,3 @@
-import { allowDeletionCommand } from '../../api/deletion-guard.ts';
 import { limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Member } from '../model/evidence.ts';
@@ -39,12 +38,6 @@ export function guardedAmong(
     ...pvcs.filter((name) => deletionGuard?.volumes === true && lists.persistentVolumeClaims.includes(name)),
     ...pods.filter((name) => deletionGuard?.pods === true && lists.pods.includes(name)),
   ];
-}
-
-/** What must precede a suggested command that deletes these objects. Empty unless the guard would refuse that. */
-export function overrideFor(kind: 'pvc' | 'pod', names: readonly string[], context: Polled): string {
-  const refused = guardedAmong(kind === 'pvc' ? { pvcs: names } : { pods: names }, context);
-  return refused.length > 0 ? `${allowDeletionCommand(kind, refused, context.settings.namespace)} && ` : '';
 }
 
 /** Without a verified leader any known voter may be live. Until a member is known, any PVC may hold data. */

@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
 
-import { scaleCommand } from '../../../src/membership/model/scale-command.ts';
+import { commandLine } from '../../../src/api/advice/command.ts';
+import { plainShell } from '../../../src/api/advice/commands/builder.ts';
+import { scaleTo } from '../../../src/membership/diagnose/advice/scale-command.ts';
 import { cluster } from '../cluster.ts';
 
 test.each([
@@ -11,5 +13,5 @@ test.each([
 ])('with the desired size %j, five replicas become three with: %s', (size, command) => {
   const world = cluster().set('arc').voters(5);
   const context = { facts: world.observe(), settings: { ...world.settings(), size } };
-  expect(scaleCommand({ name: 'arc' }, 3, context)).toBe(command);
+  expect(commandLine(scaleTo('arc', 3, context), plainShell)).toBe(command);
 });
