@@ -1,6 +1,4 @@
 /** Names that the deletion guard uses on Kubernetes objects. The admission policies and the docs depend on them. */
-import { manualManager } from './manual-change.ts';
-import { sh } from './shell.ts';
 
 /** With the value `true` on a PVC, pod, StatefulSet or namespace, the guard allows its deletion. */
 export const allowDeletionKey = 'raftcluster.dev/allow-deletion';
@@ -17,7 +15,3 @@ export const deletionPolicyNames = {
   pods: ['raftcluster-deletion-guard-pods'],
   raftCluster: ['raftcluster-deletion-guard-raftclusters', 'raftcluster-deletion-guard-namespaces'],
 } as const;
-
-export function allowDeletionCommand(kind: 'pvc' | 'pod', names: readonly string[], namespace: string): string {
-  return sh`kubectl annotate ${kind} ${names} -n ${namespace} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
-}

@@ -11,7 +11,7 @@ import { rowsOf } from '../checks/rows.ts';
 import { cluster } from '../cluster.ts';
 import { rows } from '../plan/check-rows.ts';
 import { tables } from '../plan/check-tables.ts';
-import { applyStep, scalingTo } from '../plan/scaling-clusters.ts';
+import { scalingTo } from '../plan/scaling-clusters.ts';
 
 const site = { namespace: 'db', raftCluster: 'arc' };
 
@@ -59,8 +59,8 @@ test('an invalid spec has a step', () => {
 
 test('a size that another client set can be kept or reverted', () => {
   const world = scalingTo(4);
-  applyStep(world);
   world.reconcile();
+  world.scale('arc', 4).reconcile();
   expect(stalledIn(world.scale('arc', 5).reconcile().status)).toMatchObject([
     { cause: 'ScalingOverruled', steps: [{ kind: 'ScaleRaftCluster', replicas: 5 }, { kind: 'Reconcile' }] },
   ]);
