@@ -70,6 +70,24 @@ test.each([
   expect(world.store.sent).toEqual(['arc-4']);
 });
 
+test.each([
+  [
+    'invalid',
+    "ValidatingAdmissionPolicy 'raftcluster-scale-down-enforce' denied request: expression 'It risks the quorum of ' resulted in error",
+  ],
+  [
+    'forbidden',
+    "ValidatingAdmissionPolicy 'freeze' denied request: see ValidatingAdmissionPolicy 'raftcluster-scale-down-enforce'",
+  ],
+] as const)('a denial that only quotes the guard is not its verdict: %s', async (code, message) => {
+  const world = expelling();
+  world.kube.before = ({ resource }) => {
+    if (resource === 'statefulsets/scale') throw new KubeError(code, message);
+  };
+  await world.reconcile();
+  expect(world.store.sent).toEqual([]);
+});
+
 test('a guard that fails to evaluate blocks the removal, because the pod could not be deleted afterwards', async () => {
   const world = expelling();
   world.kube.before = ({ resource }) => {

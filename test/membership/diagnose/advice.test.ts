@@ -1,9 +1,12 @@
 import { expect, test } from '@jest/globals';
 
 import { text } from '../../../src/api/advice/text.ts';
+import { assess } from '../../../src/membership/assess/assess.ts';
+import { diagnose } from '../../../src/membership/diagnose/diagnose.ts';
 import { symptom } from '../../../src/membership/model/explanation.ts';
 import type { Symptom } from '../../../src/membership/model/explanation.ts';
 import type { LoginSymptom } from '../../../src/membership/model/symptoms/login.ts';
+import { plan } from '../../../src/membership/plan/plan.ts';
 import { cluster } from '../cluster.ts';
 import { explained } from '../explained.ts';
 
@@ -28,10 +31,11 @@ test.each<[LoginSymptom, object]>([
 });
 
 test('a token that cannot be renewed is a finding', () => {
-  const { findings } = healthy()
-    .facts({ tokenExpiresAt: Date.parse('2027-02-01T00:00:00Z') })
-    .reconcile().status;
-  expect(findings).toMatchObject([{ cause: 'TokenExpiring', steps: [{ kind: 'GrantAccess' }] }]);
+  const context = healthy().context();
+  const assessed = assess({ ...context, facts: { ...context.facts, tokenExpiresAt: context.now.wall } });
+  const { scaling, guard } = plan(assessed, 'operator');
+  const { findings } = diagnose({ ...assessed, scaling, guard });
+  expect(findings).toMatchObject([{ cause: 'TokenExpiring', steps: [{ command: { kind: 'GrantAccess' } }] }]);
 });
 
 test.each<[Symptom, string]>([
@@ -47,3 +51,11 @@ test('several StatefulSets are scaled back in one sentence', () => {
     'If they cannot join, scale back (kubectl scale statefulset/a -n db --replicas=1) and (kubectl scale statefulset/b -n db --replicas=1).',
   );
 });
+
+test.each<[Symptom, string]>([
+  [{ kind: 'NameShared' }, 'Add the ID of the dead one to spec.decommission.'],
+  [{ kind: 'NameShared', member: 'a1' }, 'If this one is permanently gone, add a1 to spec.decommission.'],
+  [{ kind: 'MayRunInOtherPod' }, 'Make every pod live.'],
+  [{ kind: 'RecordsUnreadable' }, 'Check that the operator can read this path on spec.admin.port.'],
+  [{ kind: 'OrdinalProtected', hasLostDisk: false }, 'If the member is permanently gone, add it to spec.decommission.'],
+])('%j has a step in words', (found, advice) => expect(explained(text`${symptom(found)}`, healthy())).toBe(advice));
