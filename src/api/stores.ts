@@ -266,3 +266,11 @@ export function perStore<T>(make: (type: StoreType) => T): Readonly<Record<Store
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `fromEntries` forgets which keys it was given.
   return Object.fromEntries(storeTypes.map((type) => [type, make(type)])) as Record<StoreType, T>;
 }
+
+/**
+ * Whether the name is one visible token of a NATS subject, and fits between the backticks of a message. The CLI expands
+ * `{{ }}` in a subject.
+ */
+export function isSubjectToken(name: string): boolean {
+  return /^[\p{L}\p{M}\p{N}\p{P}\p{S}]{1,128}$/u.test(name) && !/[.*>`]|\{\{/.test(name);
+}

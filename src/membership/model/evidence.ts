@@ -1,7 +1,7 @@
 /** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
 import type { ReplicaProblem } from '../../api/replica-problems.ts';
 import type { LoginSymptom } from './symptoms/login.ts';
-import type { UserCommand } from './user-command.ts';
+import type { Immovable, UserCommand } from './user-command.ts';
 
 export type Suffrage = 'Voter' | 'Nonvoter' | 'Staging';
 
@@ -191,17 +191,6 @@ export interface ReplicaGroup {
   readonly dropsOnRestart?: readonly string[];
   /** A restart deletes its old messages, even those that were published never to expire. Whether it has any is unknown. */
   readonly expiresOnRestart?: boolean;
-}
-
-export interface Immovable {
-  /** Follows a colon, and has no final full stop. */
-  readonly cause: string;
-  /** A sentence. Unless the group `losesData`, it advises a move by hand. */
-  readonly remedy: string;
-  /** Any new replica is known to lose data, also one that a user adds. */
-  readonly losesData?: boolean;
-  /** Makes a group that `losesData` movable. */
-  readonly command?: UserCommand | undefined;
 }
 
 /** A durable consumer whose position may be only in the memory of one member. */

@@ -6,3 +6,15 @@ export interface UserCommand {
   /** The login that it needs. Completes "As …, run". */
   readonly user: string;
 }
+
+/** Why only a user may move a replica group. */
+export interface Immovable {
+  /** Follows a colon, and has no final full stop. */
+  readonly cause: string;
+  /** A sentence. Unless the group `losesData`, it advises a move by hand. */
+  readonly remedy: string;
+  /** Any new replica is known to lose data, also one that a user adds. */
+  readonly losesData?: boolean;
+  /** Makes a group that `losesData` movable. */
+  readonly command?: UserCommand | undefined;
+}

@@ -1,4 +1,4 @@
-import type { Immovable } from '../../membership/model/evidence.ts';
+import type { Immovable } from '../../membership/model/user-command.ts';
 import { isObject } from '../common/json.ts';
 import { displayName } from './names.ts';
 import type { Report, Stream } from './report.ts';

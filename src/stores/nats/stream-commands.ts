@@ -1,5 +1,5 @@
 /** Commands of the `nats` CLI for one stream. Each is undefined if a name cannot be printed or pasted. */
-import { isSubjectToken } from '../../api/advice/commands/data.ts';
+import { isSubjectToken } from '../../api/stores.ts';
 import type { ReplicaGroup } from '../../membership/model/evidence.ts';
 import type { UserCommand } from '../../membership/model/user-command.ts';
 import { displayName } from './names.ts';

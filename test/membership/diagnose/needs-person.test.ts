@@ -21,7 +21,7 @@ function isAnswered({ steps = [], noStep }: StoredFinding): boolean {
 }
 
 /** Something is being deleted, or the cause is not the member. */
-const mayLackStep = ['InvalidSpec', 'TargetMissing', 'TargetIsLeader', 'ViewsDisagree'];
+const mayLackStep = new Set(['InvalidSpec', 'TargetMissing', 'TargetIsLeader', 'ViewsDisagree']);
 
 const blocking = removalChecks
   .flatMap(([check]) => rowsOf(check, 'comparison'))
@@ -35,7 +35,7 @@ test.each(blocking)('$expected has a step, or says why not: $name', ({ given, me
   const withoutStep = own.filter(({ steps }) => !steps).map(({ cause }) => cause);
   // Without a leader, the finding on quorum stands for the members.
   if (leader !== undefined)
-    expect([own.length, withoutStep.filter((cause) => !mayLackStep.includes(cause))]).toEqual([1, []]);
+    expect([own.length, withoutStep.filter((cause) => !mayLackStep.has(cause))]).toEqual([1, []]);
   expect([...own, ...stalledIn({ findings })].filter((finding) => !isAnswered(finding))).toEqual([]);
 });
 

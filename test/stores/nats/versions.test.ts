@@ -45,7 +45,7 @@ describe.each(allVersions)('recorded on %s', (version) => {
     expect(
       ['nats-2', 'nats-3']
         .map((server) => group?.moveCommand?.(peerIdOf(server)))
-        .map((move) => move && commandLine(move.command, plainShell)),
+        .map((found) => found && commandLine(found.command, plainShell)),
     ).toEqual(version === '2.15.3' ? [evacuate('nats-2'), evacuate('nats-3')] : [move('nats-2'), undefined]);
   });
 

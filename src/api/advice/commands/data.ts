@@ -1,16 +1,9 @@
 import { z } from 'zod';
 
 import { sh } from '../../shell.ts';
+import { isSubjectToken } from '../../stores.ts';
 import { stored } from './builder.ts';
 import { named } from './names.ts';
-
-/**
- * Whether the name is one visible token of a NATS subject, and fits between the backticks of a message. The CLI expands
- * `{{ }}` in a subject.
- */
-export function isSubjectToken(name: string): boolean {
-  return /^[\p{L}\p{M}\p{N}\p{P}\p{S}]{1,128}$/u.test(name) && !/[.*>`]|\{\{/.test(name);
-}
 
 const token = z.string().refine(isSubjectToken);
 
