@@ -1758,7 +1758,7 @@ spec:
                       source:
                         description:
                           'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Membership, Stalled, Pod,
-                          Member or DisruptionGuard.'
+                          Member, DisruptionGuard or Remark.'
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
