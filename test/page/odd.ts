@@ -13,7 +13,11 @@ export function crowded({ metadata, spec, status }: DecodedRaftCluster, name: st
   const { members = [], statefulSets = [] } = status;
   const times = Math.ceil(limits.members / members.length);
   const many = Array.from({ length: times }, (_, index) =>
-    members.map((member) => ({ ...member, id: `${member.id}-${index}`, statefulSet: `arc-${index}` })),
+    members.map((member) => ({
+      ...member,
+      id: index === 0 ? member.id : `${member.id}-${index}`,
+      statefulSet: `arc-${index}`,
+    })),
   );
   const sets = Array.from({ length: limits.sets }, (_, index) =>
     statefulSets.map((set) => ({ ...set, name: `arc-${index}` })),
