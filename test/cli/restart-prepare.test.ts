@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 
+import { render } from '../../src/api/advice/message.ts';
 import type { Pod } from '../../src/cli/kube/snapshot.ts';
 import { describeDone, prepareRestart } from '../../src/cli/restart/prepare.ts';
 import { lostMember } from '../../src/cli/restart/rejoin.ts';
@@ -35,14 +36,13 @@ test('a pod that never was a member is named in the plan and at the end, and is 
   expect(describeDone(selection)).toContain('not verified to be a member: compactor-0');
 });
 
-test('a pod without a seed is awaited, with the command that adds one', () => {
+test('a pod without a seed is awaited, with the advice to add one', () => {
   const world = withOutsider('writer');
   const { selection } = prepare(world, 'writer-0');
   world.pod('writer-0', { uid: 'replaced' });
-  expect(lostMember(assess(world.context()), selection)).toMatchObject({
-    message: expect.stringMatching(/^Pod writer-0 is its own only seed.*set env/),
-    needsRepair: true,
-  });
+  const lost = lostMember(assess(world.context()), selection);
+  expect(render(lost?.message ?? '')).toMatch(/^Pod writer-0 is its own only seed.*Set ARC_CLUSTER_SEEDS/);
+  expect(lost?.needsRepair).toBe(true);
 });
 
 test('a rolling update without quorum narrows a restart to the stopped pods, and records no progress', () => {

@@ -14,7 +14,7 @@ const memberCauses = [
 ] as const;
 
 /** The same for the disruption guard. */
-const guardCauses = ['ControllerAsleep'] as const;
+const guardCauses = ['ControllerAsleep', 'OnlySeed'] as const;
 
 /** Causes that only the plugin can see. */
 const reportCauses = [

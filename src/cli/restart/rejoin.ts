@@ -33,7 +33,7 @@ export function lostMember(
         !selected.has(runningPod(name, facts)?.uid ?? '') && !assessments.some(({ target }) => target.pod === name),
     );
   if (!state.committed || pod === undefined) return undefined;
-  const seed = seedAdvice(pod, { context });
+  const seed = seedAdvice(pod, cluster);
   if (seed !== undefined) return { pod, message: seed, needsRepair: true };
   const absentee = absentees.find((each) => each.pod === pod && advised.has(each.why));
   const advice = absentee && explain(absentee.message, cluster);
@@ -51,6 +51,7 @@ export function lostMember(
 }
 
 /** Undefined unless the pod has no seed through which it could join. */
-export function seedAdvice(pod: string, { context }: Pick<ClusterAssessment, 'context'>): string | undefined {
-  return describeMissingSeed(pod.replace(/-\d+$/, ''), pod, context);
+export function seedAdvice(pod: string, cluster: ClusterAssessment): Message | undefined {
+  const missing = describeMissingSeed(pod.replace(/-\d+$/, ''), pod, cluster.context);
+  return missing && explain(missing, cluster);
 }

@@ -18,7 +18,11 @@ export function oneWriterAndVotingReaders(namespace: string): Chart {
     ...release(namespace, 'A', 1),
     voters: [...podsOf(writer, 1), ...podsOf(reader, 2)],
     scaleDown: { statefulSet: reader, replicas: 1, voters: 2 },
-    steps: { rollout: rolloutWithSecondSeed, scaleDown: scaleDownWithoutCompactor },
+    steps: {
+      rollout: rolloutBesideLeadingReader,
+      restart: restartWhileWriterLeads,
+      scaleDown: scaleDownWithoutCompactor,
+    },
   };
 }
 
@@ -94,19 +98,35 @@ async function tokenFromLog(journey: Journey, scan: string): Promise<string> {
 }
 
 /** While a reader leads, as one may after the drain, the writer could not rejoin. */
-async function rolloutWithSecondSeed(journey: Journey): Promise<void> {
-  const nodeOf = (pod: string) => new ArcNode(journey.user.addressOf(pod), { token: GENERATED_TOKEN });
-  await waitUntil('a reader to lead', { timeout: 60_000, interval: 500 }, async () => {
-    const leader = await nodeOf(`${writer}-0`).leader();
-    if (leader === `${writer}-0`) await nodeOf(leader).transferLeadershipTo(`${reader}-0`);
-    return leader.startsWith(reader);
-  });
-  // The writer goes first, because it might win the election that follows the readers' rollout.
+async function rolloutBesideLeadingReader(journey: Journey): Promise<void> {
+  await leadBy(`${reader}-0`, journey);
+  const before = journey.pods.ready.get(`${writer}-0`);
   await journey.replacing(podsOf(writer, 1), async () => {
     await journey.succeed(`kubectl rollout restart sts/${writer}`);
-    await journey.succeed(await journey.printed(status, / set env .*ARC_CLUSTER_SEEDS=/));
+    await waitUntil('the writer to win an election', { timeout: 300_000, interval: 1000 }, async () => {
+      const eviction = commandsIn((await journey.run(status)).stdout).find((each) => each.includes('/eviction '));
+      // The budget refuses until the last leader is back.
+      if (eviction !== undefined) await journey.run(eviction);
+      return journey.pods.ready.get(`${writer}-0`) !== before;
+    });
   });
+  await leadBy(`${writer}-0`, journey);
   await journey.rollout();
+}
+
+async function restartWhileWriterLeads(journey: Journey): Promise<void> {
+  await leadBy(`${writer}-0`, journey);
+  await journey.restart();
+}
+
+/** Only the emulator can transfer leadership. */
+async function leadBy(pod: string, journey: Journey): Promise<void> {
+  const nodeOf = (name: string) => new ArcNode(journey.user.addressOf(name), { token: GENERATED_TOKEN });
+  await waitUntil(`${pod} to lead`, { timeout: 60_000, interval: 500 }, async () => {
+    const leader = await nodeOf(`${writer}-0`).leader();
+    if (leader !== pod) await nodeOf(leader).transferLeadershipTo(pod);
+    return leader === pod;
+  });
 }
 
 /** The compactor counts as a fourth voter, until the user follows the advice that the refusal leads to. */

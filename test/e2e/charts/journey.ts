@@ -23,7 +23,7 @@ const operations: ReadonlySet<StepName> = new Set(['drain', 'rollout', 'restart'
 
 /** The commands in the output of `kubectl raft`, which gives each a line of its own. */
 export function commandsIn(output: string): readonly string[] {
-  return output.match(/(?<=^ +)kubectl .*/gm) ?? [];
+  return output.match(/(?<=^ +)(?:echo .* \| )?kubectl .*/gm) ?? [];
 }
 
 /** An administrator of one release. Except for the operations themselves, each command comes from our own output. */

@@ -1,7 +1,6 @@
 import { expect } from '@jest/globals';
 
 import { arcChart } from '../../testbed/arc-chart.ts';
-import { runAsUser } from '../harness/runbook.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Store } from '../harness/store.ts';
 import type { Admin } from './admin.ts';
@@ -25,14 +24,16 @@ export async function arcFromChart(scene: Scene, admin: Admin): Promise<void> {
   const refused = await admin.run(restart);
   expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('arc-writer-0 is its own only seed') });
   expect(admin.evicted).toEqual([]);
-  await Promise.all([
-    writer.replaced('arc-writer-0'),
-    runAsUser(scene, /kubectl .* set env .*/.exec(refused.stderr)?.[0] ?? 'false'),
-  ]);
-  await writer.allReady(1);
+  expect(refused.stderr).toMatch(/kubectl raft restart .*--pod=arc-reader-0/);
+  // Either of the other two voters may win each election.
+  for (let leader = 'arc-reader-0'; leader !== 'arc-writer-0'; leader = await writer.leader()) {
+    const advice = /kubectl raft restart .*--pod=[\w-]+/.exec((await admin.run(restart)).stderr)?.[0];
+    await admin.expect(`${advice} --yes`, 0, 'Done.');
+  }
+  const earlier = admin.evicted.length;
   await writer.everyNodeLists(voters);
 
   await admin.expect(restart, 0, /Warning: not a member.*arc-compactor-0[^]*Done\..*member: arc-compactor-0/);
-  expect(admin.evicted.map(String).toSorted()).toEqual(['arc-compactor-0', ...voters]);
+  expect(admin.evicted.slice(earlier).map(String).toSorted()).toEqual(['arc-compactor-0', ...voters]);
   await readers.everyNodeLists(voters);
 }

@@ -4,6 +4,7 @@ import { step } from '../../../api/advice/step.ts';
 import type { Wording } from '../../../api/advice/step.ts';
 import { text } from '../../../api/advice/text.ts';
 import type { GuardSymptom } from '../../model/symptoms/guard.ts';
+import { electionAdvice, secondSeedAdvice } from './seeds.ts';
 import type { AdviceTable } from './table.ts';
 
 export const addVoters =
@@ -20,6 +21,8 @@ export const guardAdvice: AdviceTable<GuardSymptom> = {
     only({ kind: 'UnsealPods', namespace: settings.namespace }, { lead: 'Unseal it' }),
   PodInSecondCluster: ({ pod }) =>
     only({ kind: 'FollowSplitBrainRunbook', pods: [pod] }, { lead: 'Follow docs/runbooks/split-brain.md' }),
+  OnlySeedFollows: ({ pod, leader }, cluster) => electionAdvice(pod, leader, cluster),
+  OnlySeedLeft: ({ statefulSet, seeds }, cluster) => secondSeedAdvice(statefulSet, seeds, cluster),
   RecreateStrategy: ({ statefulSet }) => only({ kind: 'EditPodTemplate', statefulSet }, { lead: 'Use RollingUpdate' }),
   ProbeTooStrict: ({ statefulSet }) =>
     only(

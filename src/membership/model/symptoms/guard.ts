@@ -4,6 +4,10 @@ export type GuardSymptom =
   | { readonly kind: 'PodFailing'; readonly pod: string }
   | { readonly kind: 'PodSealed'; readonly pod: string }
   | { readonly kind: 'PodInSecondCluster'; readonly pod: string }
+  /** A member could not rejoin after a restart, unless it became the leader first. */
+  | { readonly kind: 'OnlySeedFollows'; readonly pod: string; readonly leader: string }
+  /** It has left, and would join through these seeds. */
+  | { readonly kind: 'OnlySeedLeft'; readonly statefulSet: string; readonly seeds: readonly string[] }
   | { readonly kind: 'RecreateStrategy'; readonly statefulSet: string }
   /** A live member fails its readiness probe. */
   | { readonly kind: 'ProbeTooStrict'; readonly statefulSet: string }

@@ -25,7 +25,7 @@ export function isOutdated({ revision }: PodFacts, set: SetFacts): boolean {
 }
 
 /** Kubernetes or the operator replaces outdated pods by itself, unless the strategy is OnDelete. */
-export function setInRollout({ context }: GuardContext): SetFacts | undefined {
+export function setInRollout({ context }: Pick<GuardContext, 'context'>): SetFacts | undefined {
   return knownSets(context).find((set) => set.strategy !== 'OnDelete' && outdatedPods(set, context.facts).length > 0);
 }
 

@@ -1,6 +1,7 @@
 import type { HandoverRisk } from '../../../../api/disruption-guard.ts';
 import { clipped } from '../../../../api/limits.ts';
 import { counted } from '../../../../api/text.ts';
+import { describeOnlySeed } from '../../../assess/seeds.ts';
 import { firstFailure } from '../../../model/check.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
@@ -61,8 +62,8 @@ export function outageRiskOf(steps: readonly RolloutStep[], rolling: RolloutCont
   if (state.problem?.reason === 'SplitBrain') return 'The pods form more than one cluster, so a restart may lose data.';
   if (votingSets(rolling).flatMap(desiredPodsOf).length < lastKnownVoters(facts, settings).quorum)
     return 'Too few pods are desired for a quorum, and a restarted pod may not respond until there is one.';
-  const missingSeed = steps.map((step) => seedRemains(step, rolling)).find((hold) => hold !== undefined);
-  if (missingSeed) return missingSeed.message;
+  const onlySeed = steps.find((step) => seedRemains(step, rolling));
+  if (onlySeed) return describeOnlySeed(onlySeed.pod.name);
   const failed = failedNewPod(rolling);
   return failed && `Pod ${failed} has the current template and is failing, so a pod that is replaced may not return.`;
 }

@@ -74,7 +74,7 @@ function isRepair({ set, pod }: RolloutStep, rolling: RolloutContext): boolean {
 }
 
 /** A pod that is not live has left already, or cannot leave. */
-export function seedRemains({ set, pod }: RolloutStep, rolling: RolloutContext): Hold<string> | undefined {
+export function seedRemains({ set, pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
   const message = describeMissingSeed(set.name, pod.name, rolling.context);
   return message !== undefined && isLive(pod.name, rolling) ? { kind: 'lasting', message } : undefined;
 }

@@ -93,13 +93,14 @@ function evictionOf(guard: Guarded, ...sets: readonly string[]): string | undefi
 }
 
 describe('the only seed', () => {
-  const remedy = /set env statefulset\/writer .*ARC_CLUSTER_SEEDS=writer-0\.writers:9100,reader-0[^:]*:9100`/;
-
   test('is held while another pod leads, in a rollout and in a restart', () => {
     const guard = chart('reader-0');
-    expect(outcome(guard.world, { scope: ['writer-0'] })).toMatch(/^refused: Pod writer-0 is its own only seed/);
+    expect(outcome(guard.world, { scope: ['writer-0'] })).toMatch(
+      /^refused: Pod writer-0 is its own only seed.*`kubectl raft restart sts\/reader -n db --pod=reader-0`/,
+    );
     expect(evictionOf(guard, 'writer')).toBeUndefined();
-    expect(guard.condition).toMatch(remedy);
+    const finding = guard.world.status.findings?.find(({ cause }) => cause === 'OnlySeed');
+    expect(finding?.steps).toMatchObject([{ kind: 'EvictPod', pods: ['reader-0'], risk: 'Changes' }]);
     expect(guard.condition).not.toContain('bypass');
   });
 
@@ -118,7 +119,9 @@ describe('the only seed', () => {
     const guard = chart('reader-0');
     guard.world.notMember('writer-0').responds('writer-0', { leaderId: null, leaderContact: null });
     expect(evictionOf(guard, 'writer')).toBe('writer-0 after 30s');
-    expect(guard.world.status.absentees?.find(({ pod }) => pod === 'writer-0')?.message).toMatch(remedy);
+    expect(guard.world.status.absentees?.find(({ pod }) => pod === 'writer-0')?.message).toMatch(
+      /Set ARC_CLUSTER_SEEDS of StatefulSet writer to writer-0\.writers:9100,reader-0[^:]*:9100 in your/,
+    );
   });
 
   test('gets no remedy without a leader', () => {
