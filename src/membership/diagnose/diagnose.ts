@@ -9,6 +9,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
+import { withChartWarnings } from './chart-conflicts.ts';
 import { draftConditions } from './conditions/conditions.ts';
 import { expiringToken } from './conditions/health.ts';
 import type { Reported, Results } from './conditions/results.ts';
@@ -44,7 +45,12 @@ export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: Gua
     ...results.guard.findings,
     ...ofToken(results),
   ];
-  return { conditions, members, absentees, findings: ranked(found) };
+  return {
+    conditions,
+    members,
+    absentees,
+    findings: ranked(found).map((finding) => withChartWarnings(finding, results.context.facts)),
+  };
 }
 
 /** The guard has its own findings. The other conditions only sum up the members and pods. */
