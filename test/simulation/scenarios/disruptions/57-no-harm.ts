@@ -159,8 +159,8 @@ const recreationLoop = guarded(
     stage.pods.delete('arc-1');
     await stage.polls();
     for (let second = 0; second < 10; second++) {
-      const first = remediesOf(stage.status).find(({ isCommand }) => isCommand)?.text ?? 'none';
-      stage.expect(first.includes('"partition":0'), `the first command is: ${first}`);
+      const first = remediesOf(stage.status).find(({ isCommand }) => isCommand)?.kind ?? 'none';
+      stage.expect(first === 'SetPartition', `the first command is: ${first}`);
       await stage.pass(1_000);
     }
     stage.users.setPartition(set(stage), 0);

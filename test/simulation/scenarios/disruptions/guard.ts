@@ -162,7 +162,7 @@ export class Guard {
     await this.#stage.becomesHealthy();
   }
 
-  /** Waits until the condition's first command is of this kind, and runs it. */
+  /** Waits until the guard's first command is of this kind, and runs it. */
   async follows(kind: Step['kind']): Promise<void> {
     await this.#stage.shows(`the command: ${kind}`, () => this.#firstCommand()?.kind === kind);
     const step = this.#firstCommand();
@@ -171,7 +171,7 @@ export class Guard {
 
   expectNoCommand(): void {
     const step = this.#firstCommand();
-    this.#stage.expect(step === undefined, `the condition advises a command: ${step?.kind}`);
+    this.#stage.expect(step === undefined, `the guard advises a command: ${step?.kind}`);
   }
 
   /** Waits until exactly these pods are released to the StatefulSet controller. */

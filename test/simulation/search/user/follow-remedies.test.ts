@@ -1,17 +1,23 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { bypassKey, evictCommand, liftCommand } from '../../../../src/api/disruption-guard.ts';
+import { bypassKey } from '../../../../src/api/disruption-guard.ts';
+import type { StoredFinding } from '../../../../src/api/status-findings.ts';
 import { outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import { Stage } from '../../scenarios/stage.ts';
-import { cluster, namespace } from '../../world/world.ts';
+import { cluster } from '../../world/world.ts';
 import { followRemedies } from './follow-remedies.ts';
 import { endRecreationLoops } from './recreation-loop.ts';
 
-const bypass = 'To hand this rollout to Kubernetes, run `kubectl raft guard bypass arc -n arc`.';
-const lift = `To lift the guard and risk quorum: ${liftCommand(cluster.name, namespace)}`;
+type StoredStep = NonNullable<StoredFinding['steps']>[number];
 
-/** A rollout that stays held, because its operator has written this message and stopped. A bypass starts another. */
-async function held(message: string, replicas = 1) {
+function advised(kind: string, names: Partial<StoredStep> = {}): StoredStep {
+  return { kind, risk: 'Changes', lead: 'Run', statefulSet: 'arc', pods: ['arc-0'], overrides: [], ...names };
+}
+
+const bypass = advised('BypassGuard');
+
+/** A rollout that stays held, because its operator has written these steps and stopped. A bypass starts another. */
+async function held(steps: readonly StoredStep[], replicas = 1) {
   const spec = { disruptionGuard: { evictions: true, rollouts: true, spareVoters: 1 } };
   const sets = [{ name: 'arc', replicas, parallel: true }];
   const stage = new Stage({ options: { sets, spec, store: 'Etcd' } }, { seed: 1, isStrict: false });
@@ -28,41 +34,38 @@ async function held(message: string, replicas = 1) {
     stage.startOperator();
   });
   objects.change('raftclusters', cluster, 'test', ({ status, ...object }) => {
-    const conditions = status?.conditions?.map((each) =>
-      each.type === 'DisruptionGuarded' ? { ...each, message } : each,
-    );
-    return { ...object, status: { ...status, conditions } };
+    const finding = { source: 'DisruptionGuard', cause: 'RolloutWaiting', state: [], steps: [...steps] };
+    return { ...object, status: { ...status, findings: [finding] } };
   });
   const failures = () => oracles.violations.flatMap((each) => (each.rule === 'L4' ? each.message : []));
   return { stage, world, failures, follow: async () => followRemedies(world, oracles).then(failures) };
 }
 
 describe('a held rollout', () => {
-  test.each([
-    bypass,
-    'If this lasts, fix that pod or revert the template.',
-    `Fix the cause. Check it (kubectl get pvc -n arc). ${bypass}`,
-  ])('ends after: %s', async (message) => {
-    const { world, follow } = await held(message);
-    expect(await follow()).toEqual([]);
-    expect(outdatedPods(world.kubernetes.objects)).toEqual([]);
-  });
+  test.each([[[bypass]], [[advised('FixPodOrTemplate')]], [[advised('ListPvcs'), bypass]]])(
+    'ends after the steps of row %#',
+    async (steps) => {
+      const { world, follow } = await held(steps);
+      expect(await follow()).toEqual([]);
+      expect(outdatedPods(world.kubernetes.objects)).toEqual([]);
+    },
+  );
 
   test.each([
-    ['The rollout is waiting.', /without a remedy/],
-    [lift, /to lift the guard/],
-    ['Apply it by hand: kubectl -n arc delete pod arc-0', /to delete a pod/],
-    ['Run `kubectl raft restart sts/arc -n arc --outdated`.', /changes nothing/],
-    [`Run kubectl scale statefulset/arc -n arc --replicas=1. ${bypass}`, /changes nothing/],
-    [`Run kubectl -n arc patch statefulset arc -p '{"spec":{"serviceName":"other"}}'. ${bypass}`, /already followed/],
-    [`Evict it (${evictCommand('arc-0', namespace)}). ${bypass}`, /already followed/],
-  ])('is a violation with: %s', async (message, failure) => {
-    const { follow } = await held(message);
+    [[], /without a remedy/],
+    [[advised('LiftGuardByHand')], /to lift the guard/],
+    [[advised('DeletePods')], /to delete a pod/],
+    [[advised('RestartOutdated')], /changes nothing/],
+    [[advised('ScaleStatefulSet', { replicas: 1 }), bypass], /changes nothing/],
+    [[advised('WakeController', { values: ['now'] }), bypass], /already followed/],
+    [[advised('EvictPod'), bypass], /already followed/],
+  ])('is a violation with the steps of row %#', async (steps, failure) => {
+    const { follow } = await held(steps);
     expect(await follow()).toEqual([expect.stringMatching(failure)]);
   });
 
   test('needs no remedy if Kubernetes would wait too', async () => {
-    const { stage, world, follow } = await held('The rollout is waiting.', 3);
+    const { stage, world, follow } = await held([], 3);
     stage.pods.hold('arc-2');
     stage.pods.delete('arc-2');
     expect(await follow()).toEqual([]);
@@ -70,20 +73,20 @@ describe('a held rollout', () => {
   });
 
   test.each([
-    [bypass, [expect.stringMatching(/lost without a warning/)]],
-    [bypass.replace(', run', ', which may lose data, run'), []],
-  ])('of the last copy, whose PVC is Terminating: %s', async (message, failures) => {
-    const { world, follow } = await held(message);
+    [[bypass], [expect.stringMatching(/lost without a warning/)]],
+    [[advised('BypassGuard', { risk: 'MayLoseData' })], []],
+  ])('of the last copy, whose PVC is Terminating, with the steps of row %#', async (steps, failures) => {
+    const { world, follow } = await held(steps);
     world.kubernetes.volumes.deleteClaim(namespace, 'arc-0');
     expect(await follow()).toEqual(failures);
   });
 });
 
 test.each([
-  [`Run kubectl -n arc patch statefulset arc -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'.`, 0],
-  [bypass, 1],
-])('the user ends a recreation loop, with the message: %s', async (message, violations) => {
-  const { stage, world, failures } = await held(message, 3);
+  [[advised('SetPartition')], 0],
+  [[bypass], 1],
+])('the user ends a recreation loop, with the steps of row %#', async (steps, violations) => {
+  const { stage, world, failures } = await held(steps, 3);
   endRecreationLoops(world, stage.oracles);
   stage.users.setBareRollingUpdate(world.set('arc'));
   stage.pods.delete('arc-0');

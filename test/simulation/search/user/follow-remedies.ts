@@ -3,7 +3,7 @@ import type { PodObject } from '../../kubernetes/storage/objects-of.ts';
 import { lostMessages } from '../../oracles/evictions/copies.ts';
 import type { Oracles } from '../../oracles/oracles.ts';
 import { namespace, type World } from '../../world/world.ts';
-import { remediesOf, type Remedy, unadvisedBypass } from './remedies.ts';
+import { advisedIn, remediesOf, type Remedy, unadvisedBypass } from './remedies.ts';
 import { takeStep } from './take-step.ts';
 
 /** The user acts once a rollout has made no progress for this long: a poll, a release and a restart. Milliseconds. */
@@ -12,7 +12,7 @@ const patience = 150_000;
 const restartTime = 60_000;
 const mostRemedies = 10;
 /** Either can do more harm than Kubernetes would. */
-const forbiddenAdvice = /delete pod|guard lift|disruption-guard=disabled/;
+const forbiddenAdvice: ReadonlySet<string> = new Set(['DeletePods', 'LiftGuard', 'LiftGuardByHand']);
 
 /**
  * L4: while the guard holds a rollout after faults have stopped, a user follows the first remedy of `DisruptionGuarded`. Each
@@ -34,7 +34,8 @@ export async function followRemedies(world: World, oracles: Oracles): Promise<vo
     checkData();
     read = world.status.conditions?.find(({ type }) => type === 'DisruptionGuarded')?.message ?? '';
     world.trace.log('user', `reads "${read}"`);
-    if (forbiddenAdvice.test(read)) return fail('the advice is to delete a pod or to lift the guard');
+    if (advisedIn(world.status, 'DisruptionGuard').some(({ command }) => forbiddenAdvice.has(command.kind)))
+      return fail('the advice is to delete a pod or to lift the guard');
     const outcome = followed.length < mostRemedies ? followFirst(world, followed) : 'the remedies do not end';
     if (typeof outcome === 'string') return fail(outcome);
     if (outcome === undefined) {
@@ -62,7 +63,7 @@ function followFirst(world: World, followed: readonly Remedy[]): Remedy | string
   for (const remedy of [...remediesOf(world.status), ...override]) {
     const isRepeated = followed.some(({ steps }) => JSON.stringify(steps) === JSON.stringify(remedy.steps));
     if (isRepeated && remedy.isCommand) return `the user has already followed "${remedy.text}"`;
-    // Advice in words offers alternatives, and a sentence with commands needs them all.
+    // Advice in words offers alternatives, and a step with commands needs them all.
     if (!remedy.isCommand && !isRepeated && remedy.steps.some((step) => takeStep(world, step))) return remedy;
     if (!remedy.isCommand) continue;
     const changes = remedy.steps.filter((step) => takeStep(world, step));
@@ -71,20 +72,20 @@ function followFirst(world: World, followed: readonly Remedy[]): Remedy | string
   return undefined;
 }
 
-/** The status refers to the runbook of a disaster that has really happened. */
+/** The status reports a disaster that has really happened. */
 function needsRunbook({ status, store }: World): boolean {
-  const { message = '' } = status.conditions?.find(({ type }) => type === 'QuorumHealthy') ?? {};
-  if (message.includes('runbooks/quorum-lost')) return !store.hasQuorum;
+  const health = status.conditions?.find(({ type }) => type === 'QuorumHealthy');
   const clusters = new Set([...store.nodes.values()].flatMap(({ raft }) => raft.disk.lineage ?? []));
-  return message.includes('runbooks/split-brain') && clusters.size > 1;
+  if (health?.reason === 'SplitBrain') return clusters.size > 1;
+  return health?.status === 'False' && !store.hasQuorum;
 }
 
 /** The status says to fix a pod that really fails with a good template, such as an etcd member that has lost its log. */
 function needsRepair(world: World): boolean {
-  const { message = '' } = world.status.conditions?.find(({ type }) => type === 'DisruptionGuarded') ?? {};
-  const [, name = ''] = /Pod (\S+) is not Ready yet\. If this lasts, fix that pod/.exec(message) ?? [];
-  const pod = world.kubernetes.objects.get('pods', namespace, name);
-  return pod !== undefined && !isHealthy(pod) && !outdated(world).includes(pod);
+  return advisedIn(world.status, 'DisruptionGuard')
+    .flatMap(({ command }) => (command.kind === 'FixPodOrTemplate' ? command.pods : []))
+    .flatMap((name) => world.kubernetes.objects.get('pods', namespace, name) ?? [])
+    .some((pod) => !isHealthy(pod) && !outdated(world).includes(pod));
 }
 
 /** Waits while the rollout makes progress. False once nothing is held. */

@@ -30,9 +30,5 @@ export function endRecreationLoops(world: World, oracles: Oracles): void {
 }
 
 function advisesPartition({ status }: World): boolean {
-  return (
-    remediesOf(status)
-      .find(({ isCommand }) => isCommand)
-      ?.text.includes('"partition":0') === true
-  );
+  return remediesOf(status).find(({ isCommand }) => isCommand)?.kind === 'SetPartition';
 }

@@ -1,85 +1,107 @@
+import type { Command } from '../../../../src/api/advice/command.ts';
+import { restoreFinding } from '../../../../src/api/advice/finding.ts';
+import type { FindingSource } from '../../../../src/api/advice/finding.ts';
+import { lineOf, render } from '../../../../src/api/advice/message.ts';
+import type { Step as Advised } from '../../../../src/api/advice/step.ts';
 import type { RaftClusterStatus } from '../../../../src/api/raftcluster.ts';
+import { cluster, namespace } from '../../world/world.ts';
 
-/** One thing that a message tells the user to do. */
+/** One thing that the user does for a step of a finding. */
 export type Step =
-  | { readonly kind: 'scale'; readonly resource: Resource; readonly name: string; readonly replicas: number }
-  | { readonly kind: 'patch'; readonly resource: Resource; readonly name: string; readonly patch: unknown }
-  | { readonly kind: 'delete pod' | 'delete pvc' | 'evict' | 'restart outdated'; readonly name: string }
-  | { readonly kind: 'annotate'; readonly key: string; readonly value: string }
-  | { readonly kind: 'bypass' | 'reconcile' | 'revert' | 'fix' | 'add voters' | 'lower spareVoters' };
+  | {
+      readonly kind: 'scale';
+      readonly resource: 'statefulsets' | 'raftclusters';
+      readonly name: string;
+      readonly replicas: number;
+    }
+  | { readonly kind: 'patch'; readonly name: string; readonly updateStrategy: object }
+  | { readonly kind: 'delete pod' | 'delete pvc' | 'evict' | 'restart outdated' | 'wake'; readonly name: string }
+  | { readonly kind: 'bypass' | 'lift' | 'reconcile' | 'revert' | 'fix' | 'add voters' | 'lower spareVoters' };
 
-type Resource = 'statefulsets' | 'raftclusters';
-
-/** A sentence with commands or advice. */
+/** A step of a finding, with its sequels. */
 export interface Remedy {
+  readonly kind: Command['kind'];
+  /** Only for the trace. */
   readonly text: string;
   readonly steps: readonly Step[];
   /** A command must work as printed. Advice in words may not apply. */
   readonly isCommand: boolean;
-  /** The message warns that data may be lost. */
+  /** The step warns that data may be lost. */
   readonly isRisky: boolean;
 }
 
-const warnsOfLoss =
-  /\b(?:los(?:e|es|ing)\b[^.]*\bdata|data\b[^.]*\blost|data loss|may not survive|eras|destroy|(?:last|only) copy)/i;
+/** The steps of the findings from these sources, in their order. */
+export function advisedIn(
+  { findings = [] }: RaftClusterStatus,
+  ...sources: readonly FindingSource[]
+): readonly Advised[] {
+  return findings
+    .filter(({ source }) => sources.some((each) => each === source))
+    .flatMap((finding) => restoreFinding(finding, { namespace, raftCluster: cluster.name }).steps);
+}
 
-/** The remedies of a condition in the order of its message, including those of a condition that it refers to. */
-export function remediesOf(status: RaftClusterStatus, type = 'DisruptionGuarded'): readonly Remedy[] {
-  const { message = '' } = status.conditions?.find((each) => each.type === type) ?? {};
-  const sentences = message.split(/(?<=\.)\s+(?=[A-Z])|\n(?=[A-Z])/);
-  return sentences.flatMap((text, index) => {
-    if (type !== 'QuorumHealthy' && text.includes('QuorumHealthy')) return remediesOf(status, 'QuorumHealthy');
-    const commands = text
-      .split(/\bkubectl /)
-      .slice(1)
-      .flatMap(stepsOfCommand);
-    const steps = commands.length > 0 ? commands : stepsOfAdvice(text);
-    // A bypass has to carry its own warning.
-    const isBypass = steps.some(({ kind }) => kind === 'bypass');
-    const context = isBypass ? text : sentences.slice(Math.max(index - 1, 0), index + 2).join(' ');
-    return steps.length > 0 ? { text, steps, isCommand: commands.length > 0, isRisky: warnsOfLoss.test(context) } : [];
+/** The remedies of the disruption guard that the user can follow, including those for the quorum if it refers to them. */
+export function remediesOf(status: RaftClusterStatus): readonly Remedy[] {
+  const advised = advisedIn(status, 'DisruptionGuard').flatMap((step) =>
+    step.command.kind === 'RestoreQuorum' ? advisedIn(status, 'QuorumLost', 'QuorumUnknown') : step,
+  );
+  return advised.flatMap((first, index) => {
+    if (first.isSequel === true) return [];
+    const end = advised.findIndex(({ isSequel }, at) => at > index && isSequel !== true);
+    const whole = advised.slice(index, end === -1 ? undefined : end);
+    const steps = whole.flatMap(({ command }) => stepsOf(command));
+    if (steps.length === 0) return [];
+    return {
+      kind: first.command.kind,
+      text: whole.map((step) => render(step)).join(' '),
+      steps,
+      isCommand: whole.some((step) => lineOf(step) !== undefined),
+      isRisky: whole.some(({ risk }) => risk === 'MayLoseData'),
+    };
   });
 }
 
 /** `guard bypass` on the user's own initiative. Its confirmation shows the risks in the status. */
 export function unadvisedBypass({ disruptionGuard }: RaftClusterStatus): Remedy {
-  const risks = (disruptionGuard?.rollouts ?? []).map(({ bypassRisk }) => bypassRisk).join(' ');
-  return {
-    text: `guard bypass: ${risks}`,
-    steps: [{ kind: 'bypass' }],
-    isCommand: true,
-    isRisky: warnsOfLoss.test(risks),
-  };
+  const risks = (disruptionGuard?.rollouts ?? []).flatMap(({ bypassRisk }) => bypassRisk ?? []);
+  const text = `guard bypass: ${risks.join(' ')}`;
+  return { kind: 'BypassGuard', text, steps: [{ kind: 'bypass' }], isCommand: true, isRisky: risks.length > 0 };
 }
 
-/** None for a command that only reads. */
-function stepsOfCommand(command: string): readonly Step[] {
-  const words = command.replace(/(?:^| )-n [\w-]+/, '').trim();
-  if (words.startsWith('raft guard bypass ')) return [{ kind: 'bypass' }];
-  const [, restarted] = /^raft restart sts\/([\w-]+) --outdated/.exec(words) ?? [];
-  if (restarted !== undefined) return [{ kind: 'restart outdated', name: restarted }];
-  if (words.startsWith('raft reconcile ')) return [{ kind: 'reconcile' }];
-  if (words.startsWith('rollout undo ')) return [{ kind: 'revert' }];
-  const [, verb, type = '', name = ''] = /^(scale|patch) (\w+)[ /]([\w-]+)/.exec(words) ?? [];
-  const resource = type.startsWith('raft') ? 'raftclusters' : 'statefulsets';
-  if (verb === 'scale') return [{ kind: verb, resource, name, replicas: Number(/--replicas=(\d+)/.exec(words)?.[1]) }];
-  if (verb === 'patch') return [{ kind: verb, resource, name, patch: JSON.parse(/'(.*?)'/.exec(words)?.[1] ?? '') }];
-  const [, deleted, names = ''] = /^delete (pod|pvc)((?: [\w-]+-\d+)+)/.exec(words) ?? [];
-  const kind = deleted === 'pod' ? 'delete pod' : 'delete pvc';
-  if (deleted !== undefined) return Array.from(names.trim().split(' '), (each) => ({ kind, name: each }));
-  const [, evicted] = /\/pods\/([\w-]+)\/eviction/.exec(words) ?? [];
-  if (evicted !== undefined) return [{ kind: 'evict', name: evicted }];
-  const [, key, value = ''] = /^annotate .* ([\w./-]+)=(\S+)/.exec(words) ?? [];
-  return key === undefined ? [] : [{ kind: 'annotate', key, value }];
-}
+const withoutNames: Partial<Record<Command['kind'], readonly Step[]>> = {
+  AddVoters: [{ kind: 'add voters' }],
+  BypassGuard: [{ kind: 'bypass' }],
+  FixPodOrTemplate: [{ kind: 'fix' }, { kind: 'revert' }],
+  LiftGuard: [{ kind: 'lift' }],
+  LiftGuardByHand: [{ kind: 'lift' }],
+  LowerSpareVoters: [{ kind: 'lower spareVoters' }],
+  Reconcile: [{ kind: 'reconcile' }],
+  RevertTemplate: [{ kind: 'revert' }],
+};
 
-const advice = [
-  [/\bfix\b/i, 'fix'],
-  [/\brevert the template/i, 'revert'],
-  [/needs three voters/, 'add voters'],
-  [/spareVoters is \d+: lower it/, 'lower spareVoters'],
-] as const;
-
-function stepsOfAdvice(text: string): readonly Step[] {
-  return advice.flatMap(([pattern, kind]) => (pattern.test(text) ? { kind } : []));
+/** None for a step that only reads, or that the user cannot take. */
+function stepsOf(command: Command): readonly Step[] {
+  const rollingUpdate = { partition: 0 };
+  switch (command.kind) {
+    case 'ScaleStatefulSet':
+      return [{ kind: 'scale', resource: 'statefulsets', name: command.statefulSet, replicas: command.replicas }];
+    case 'ScaleRaftCluster':
+      return [{ kind: 'scale', resource: 'raftclusters', name: command.raftCluster, replicas: command.replicas }];
+    case 'SetPartition':
+      return [{ kind: 'patch', name: command.statefulSet, updateStrategy: { rollingUpdate } }];
+    case 'UseRollingUpdate':
+      return [{ kind: 'patch', name: command.statefulSet, updateStrategy: { type: 'RollingUpdate', rollingUpdate } }];
+    case 'RestartOutdated':
+      return [{ kind: 'restart outdated', name: command.statefulSet }];
+    case 'WakeController':
+      return [{ kind: 'wake', name: command.statefulSet }];
+    case 'DeletePods':
+      return command.pods.map((name) => ({ kind: 'delete pod', name }));
+    case 'DeletePvcs':
+      return command.pvcs.map((name) => ({ kind: 'delete pvc', name }));
+    case 'EvictPod':
+      return command.pods.map((name) => ({ kind: 'evict', name }));
+    default:
+      return withoutNames[command.kind] ?? [];
+  }
 }

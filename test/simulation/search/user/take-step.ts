@@ -1,11 +1,12 @@
+import { requestAnnotation } from '../../../../src/api/annotations.ts';
 import { identityOf, outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import { mergePatch } from '../../kubernetes/storage/merge-patch.ts';
 import { flawOf } from '../../kubernetes/workload.ts';
 import { cluster, namespace, type World } from '../../world/world.ts';
-import { bypass, restartOutdated } from './plugin.ts';
+import { bypass, lift, restartOutdated } from './plugin.ts';
 import type { Step } from './remedies.ts';
 
-/** Does as the message says. Returns whether that changed anything. */
+/** Does as the step says. Returns whether that changed anything. */
 export function takeStep(world: World, step: Step): boolean {
   const { objects, volumes } = world.kubernetes;
   const state = (): string => `${objects.revision} ${JSON.stringify(claimOf(step))}`;
@@ -23,10 +24,10 @@ function perform(world: World, step: Step): void {
       return users.scale(world.set(step.name), step.replicas);
     case 'patch':
       return void objects.change(
-        step.resource,
+        'statefulsets',
         world.set(step.name),
         'user',
-        (old) => mergePatch(old, step.patch) as object,
+        (old) => mergePatch(old, { spec: { updateStrategy: step.updateStrategy } }) as object,
       );
     case 'delete pod':
       return users.deletePod(world.pod(step.name));
@@ -34,8 +35,10 @@ function perform(world: World, step: Step): void {
       return volumes.deleteClaim(namespace, step.name.replace(/^data-/, ''));
     case 'evict':
       return evictions.evict({ ...world.pod(step.name), actor: 'user' });
-    case 'annotate':
-      return users.annotateCluster(cluster, step.value, 'user', step.key);
+    case 'wake':
+      return users.annotateSet(world.set(step.name), requestAnnotation, String(world.now));
+    case 'lift':
+      return lift(world);
     case 'bypass':
       return bypass(world);
     case 'reconcile':
