@@ -7,6 +7,7 @@ import { Watches } from './absences/watches.ts';
 import { Admissions } from './admissions.ts';
 import type { BudgetHistory } from './budget-history.ts';
 import { Disruptions } from './disruptions.ts';
+import { Advice } from './evictions/advice.ts';
 import { OwnEvictions } from './evictions/own-evictions.ts';
 import { KubeHistory } from './kube-history.ts';
 import { Reads } from './reads.ts';
@@ -47,6 +48,7 @@ export class Oracles {
     void new TakenBack(world, report);
     this.budgets = new Disruptions(world, report).budgets;
     this.ownEvictions = new OwnEvictions(world, report);
+    void new Advice(world, report);
     void new Writes(world, report);
     void new Requests(world, this.history, report);
     if (world.options.store !== 'Nats') return;

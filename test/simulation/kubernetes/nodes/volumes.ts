@@ -27,6 +27,8 @@ export interface Mount {
   readonly storage: string;
   /** Why the data is lost when the pod is deleted. */
   readonly doom: 'has no PVC' | 'has a Terminating PVC' | undefined;
+  /** When its PVC was deleted. */
+  readonly doomedAt?: number | undefined;
 }
 
 /** PVCs and PVs: which disk each pod uses, and when that disk is deleted. */
@@ -67,7 +69,7 @@ export class Volumes {
     if (spec.volumes?.[0]?.persistentVolumeClaim === undefined) return { storage: uid, doom: 'has no PVC' };
     const claim = this.#claims.get(keyOf(namespace, name));
     const doom = claim?.deletedAt === undefined ? undefined : 'has a Terminating PVC';
-    return claim && { storage: claim.volume.storage, doom };
+    return claim && { storage: claim.volume.storage, doom, doomedAt: claim.deletedAt };
   }
 
   /** The storage of every PersistentVolume, whether or not a pod uses it. */

@@ -4,12 +4,13 @@ import type { Stream } from '../../nats/stream.ts';
 import type { Entry } from '../../store/raft/entry.ts';
 import { namespace, type World } from '../../world/world.ts';
 
-/** The data that only this pod holds, and that would go with it. Undefined if there is none. */
-export function lastCopyOn(world: World, pod: PodObject): string | undefined {
+/** The data that only this pod holds, and that would go with it and the pods `beside` it. Undefined if there is none. */
+export function lastCopyOn(world: World, pod: PodObject, beside: readonly PodObject[] = []): string | undefined {
   const { store, kubernetes, options } = world;
   const mount = kubernetes.volumes.mountOf(pod);
   if (mount?.doom === undefined) return undefined;
-  const others = lastingStorages(world).filter((storage) => storage !== mount.storage);
+  const erased = [pod, ...beside].map((each) => kubernetes.volumes.mountOf(each)).filter((each) => each?.doom);
+  const others = lastingStorages(world).filter((storage) => erased.every((each) => each?.storage !== storage));
   const entry = store.disk(mount.storage).entries.findLast((each) => isCommitted(world, each));
   const isLast = entry && !others.some((storage) => store.disk(storage).entry(entry.index) === entry);
   const streams = options.store === 'Nats' ? streamsOnlyOn(world, mount.storage, others) : [];

@@ -232,6 +232,11 @@ const vetoDefects = [
     find: 'bypassedPods(rolling.context).length > 0',
     replace: 'false',
   }),
+  defect('advises deleting hung pods without a PVC', 'they hold the only copies of the log', '58h', {
+    file: 'src/membership/diagnose/stop-verdict.ts',
+    find: 'logHeldElsewhere(step, erased)',
+    replace: 'false',
+  }),
   defect('advises a futile bypass', 'Kubernetes would wait too', '59e', {
     file: 'src/membership/diagnose/guard/rollout.ts',
     find: 'wouldContinue(set, rolling)',

@@ -1,4 +1,5 @@
 import type { Release } from '../../kubernetes/sets/plan.ts';
+import { advisedIn } from '../../search/user/remedies.ts';
 import { namespace } from '../../world/world.ts';
 import { scenario } from '../scenario.ts';
 import { ids, type Stage } from '../stage.ts';
@@ -102,6 +103,23 @@ const notActive = scenario(
   },
 );
 
+function hanging(number: string, keepsData: boolean) {
+  const title = `hung pods ${keepsData ? 'with' : 'without'} a PVC are ${keepsData ? '' : 'not '}advised to be deleted`;
+  const sets = [{ name: 'arc', replicas: 3, parallel: true, keepsData }];
+  return scenario(number, title, { sets, store: 'Etcd' }, async (stage) => {
+    await stage.healthy({ leader: 'arc-0' });
+    for (const hung of [upper, ['arc-0']]) {
+      for (const pod of hung) stage.pods.freeze(pod);
+      await stage.pass(120_000);
+      const steps = advisedIn(stage.status, 'QuorumLost', 'QuorumUnknown');
+      const isAdvised = steps.some(({ command }) => command.kind === 'DeletePods');
+      stage.expect(isAdvised === keepsData, `the steps are: ${steps.map(({ command }) => command.kind).join()}`);
+    }
+    for (const pod of ids(3)) stage.pods.thaw(pod);
+    await stage.becomesHealthy();
+  });
+}
+
 /** Without a quorum, the guard takes no initiative. */
 export const noQuorumScenarios = [
   released('58a', '1.36', ids(2)),
@@ -111,4 +129,6 @@ export const noQuorumScenarios = [
   terminatingPvc,
   returnsOutdated,
   notActive,
+  hanging('58h', false),
+  hanging('58i', true),
 ];

@@ -4,7 +4,7 @@ import { bypassKey } from '../../../../src/api/disruption-guard.ts';
 import type { StoredFinding } from '../../../../src/api/status-findings.ts';
 import { outdatedPods } from '../../kubernetes/sets/pod-of-set.ts';
 import { Stage } from '../../scenarios/stage.ts';
-import { cluster } from '../../world/world.ts';
+import { cluster, namespace } from '../../world/world.ts';
 import { followRemedies } from './follow-remedies.ts';
 import { endRecreationLoops } from './recreation-loop.ts';
 
