@@ -108,14 +108,15 @@ function hanging(number: string, keepsData: boolean) {
   const sets = [{ name: 'arc', replicas: 3, parallel: true, keepsData }];
   return scenario(number, title, { sets, store: 'Etcd' }, async (stage) => {
     await stage.healthy({ leader: 'arc-0' });
-    for (const hung of [upper, ['arc-0']]) {
-      for (const pod of hung) stage.pods.freeze(pod);
-      await stage.pass(120_000);
-      const steps = advisedIn(stage.status, 'QuorumLost', 'QuorumUnknown');
-      const isAdvised = steps.some(({ command }) => command.kind === 'DeletePods');
-      stage.expect(isAdvised === keepsData, `the steps are: ${steps.map(({ command }) => command.kind).join()}`);
-    }
-    for (const pod of ids(3)) stage.pods.thaw(pod);
+    // The others elect a leader, and so commit an entry that arc-0 lacks.
+    stage.world.store.node('arc-0')?.isolate(true);
+    await stage.pass(30_000);
+    for (const pod of upper) stage.pods.freeze(pod);
+    stage.world.store.node('arc-0')?.isolate(false);
+    await stage.pass(120_000);
+    const kinds = advisedIn(stage.status, 'QuorumLost', 'QuorumUnknown').map(({ command }) => command.kind);
+    stage.expect(kinds.includes('DeletePods') === keepsData, `the steps are: ${kinds.join()}`);
+    for (const pod of upper) stage.pods.thaw(pod);
     await stage.becomesHealthy();
   });
 }
