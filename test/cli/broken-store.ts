@@ -62,17 +62,19 @@ export class BrokenStore {
   }
 
   /** A minute after the failure. */
-  reportOn(kind: 'RaftCluster' | 'StatefulSet'): Report {
+  reportOn(kind: 'RaftCluster' | 'RaftCluster of an older operator' | 'StatefulSet'): Report {
     const { world } = this;
     const { type, sets } = this.#shape;
     this.#guard.reconcile();
     world.after(60_000);
     this.#guard.reconcile();
     const snapshot = this.#snapshot();
-    if (kind === 'RaftCluster') {
+    if (kind !== 'StatefulSet') {
+      const { findings: _, ...older } = world.status;
+      const status = kind === 'RaftCluster' ? world.status : older;
       const members = Object.keys(sets).map((statefulSet) => ({ statefulSet }));
       const spec = raftClusterSpec.parse({ store: { type }, members, ...guards });
-      return reportFromRaftCluster({ name: 'arc', generation: world.generation, spec, status: world.status }, snapshot);
+      return reportFromRaftCluster({ name: 'arc', generation: world.generation, spec, status }, snapshot);
     }
     // The plugin has no history.
     world.spec({ scaleDownGuard: 'Off', disruptionGuard: undefined, deletionGuard: undefined });

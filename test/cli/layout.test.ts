@@ -36,7 +36,7 @@ test.each(['Run `kubectl delete pvc a`.', 'To start again, run: kubectl delete p
   '"%s" has no command, and is in quotation marks as evidence',
   (words) => {
     expect(printed([words])).toEqual([words]);
-    expect(printed([text`It says ${evidence('pod a', words)}`])).toEqual([`It says "${words}"`]);
+    expect(printed([text`It says ${evidence('pod a', words)}`])).toEqual([`It says "${words}" (from pod a)`]);
   },
 );
 

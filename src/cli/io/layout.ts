@@ -3,6 +3,7 @@ import type { Shell } from '../../api/advice/commands/builder.ts';
 import { leadOf, lineOf, render } from '../../api/advice/message.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import { fromParts, partsOf } from '../../api/advice/text.ts';
+import type { Evidence } from '../../api/advice/text.ts';
 import type { Verdict } from './outcome.ts';
 
 export type Span = Message | { readonly text: Message; readonly tone: Verdict };
@@ -104,13 +105,17 @@ interface Piece {
 /** With its commands in their sentences. */
 function inline(message: Message | MessagePart, shell: Shell): string {
   return partsOf<MessagePart>(message)
-    .map((part) => (typeof part === 'object' && part.part === 'evidence' ? quoted(part.text) : render(part, shell)))
+    .map((part) => (typeof part === 'object' && part.part === 'evidence' ? quoted(part) : render(part, shell)))
     .join('');
 }
 
-/** A phrase such as "connection refused" ends our sentence. What could pass for our advice gets quotation marks. */
-function quoted(words: string): string {
-  return /[.!?] +\S|`|kubectl /.test(words) ? `"${words}"` : words;
+/**
+ * A phrase such as "connection refused" ends our sentence. What could pass for our advice gets quotation marks, and what
+ * could pass for our command also its source.
+ */
+function quoted({ source, text }: Evidence): string {
+  if (/`|\brun:|\b(kubectl|etcdctl|helm) /i.test(text)) return `"${text}" (from ${source})`;
+  return /[.!?] +\S/.test(text) ? `"${text}"` : text;
 }
 
 /** A sentence that does not fit on the current line starts a new one, so that few are broken. */

@@ -25,7 +25,7 @@ export interface ReportData<Words = string> extends Omit<Report, 'summary' | 'fi
 
 export interface FindingData<Words = string> extends Pick<Finding, 'source' | 'cause' | 'subjects' | 'noStep'> {
   readonly message: Words;
-  readonly evidence: readonly { readonly source: string; readonly text: string }[];
+  readonly evidence: readonly { readonly source: string; readonly text: Words }[];
   readonly steps: readonly StepData<Words>[];
 }
 
@@ -69,7 +69,7 @@ function findingData(finding: ReportFinding, steps: readonly Step[]): FindingDat
   return {
     ...identityOf(finding),
     message: noteOf(finding),
-    evidence: evidenceOf(finding).map(({ source, text: words }) => ({ source, text: words })),
+    evidence: evidenceOf(finding).map((quotation) => ({ source: quotation.source, text: text`${quotation}` })),
     steps: steps.map(stepData),
     noStep: finding.noStep,
   };
