@@ -12,7 +12,10 @@ import type { Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
+import { storeArgumentsOf } from '../io/repeated-flags.ts';
+import { withEverySet } from '../report/access-advice.ts';
 import { dataOf } from '../report/data.ts';
+import { withRemovalAdvice } from '../report/dead-members.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
@@ -63,7 +66,7 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const found = reportFromPods(inspection, ['status'], members);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
-    await withWaiting(session.api, { ...found, ...managed }),
+    await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
     deleting,
     inspection.snapshot.pods,
   );
@@ -106,7 +109,12 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
   );
   const sets = found.flatMap((set) => (set ? projectSet(set) : []));
   const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
-  const report = withDeletingPvcs(reportFromRaftCluster(cluster, snapshotOf(namespace, sets, pods)), deleting, pods);
+  const stored = reportFromRaftCluster(cluster, snapshotOf(namespace, sets, pods));
+  const report = withDeletingPvcs(
+    withRemovalAdvice(stored, storeArgumentsOf(cluster.spec), 'RaftCluster'),
+    deleting,
+    pods,
+  );
   return { ...(await withWaiting(api, report)), deletionGuard: await deletionGuardOf(api, namespace, cluster) };
 }
 

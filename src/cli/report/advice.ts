@@ -64,7 +64,7 @@ export function adviceOf(report: Report): Advice {
   const remarks = findings.filter(({ source }) => source === 'Remark');
   const steps = next ? next.steps.slice(leadingCount(next.steps)) : [];
   const source = next && steps.length > 0 ? next.finding : undefined;
-  const required = source?.source === 'Status' ? 0 : Math.max(source ? causes.indexOf(source) : 0, 0) + 1;
+  const required = requiredCount(source, causes);
   const hasOtherCommands = (finding: Finding) =>
     finding.steps.some((each) => hasCommand(each) && !steps.includes(each));
   const statesOf = (some: readonly ReportFinding[], isRequired: boolean) =>
@@ -85,8 +85,15 @@ export function adviceOf(report: Report): Advice {
       // The settings of a RaftCluster are always left out.
       report.operation === undefined &&
       (!report.findings.some(isCause) || report.criticalDomain === undefined) &&
-      ![...causes, ...remarks].some(hasOtherCommands),
+      !findings.some(hasOtherCommands),
   };
+}
+
+/** How many causes have to be read before the step of `source`. A look at a pod is safe without any. */
+function requiredCount(source: Finding | undefined, causes: readonly Finding[]): number {
+  if (source === undefined || source.cause === 'CauseUnknown') return 1;
+  if (source.source === 'Status') return 0;
+  return source.source === 'Suggestion' ? causes.length : causes.indexOf(source) + 1;
 }
 
 /**

@@ -62,7 +62,7 @@ export function summaryOf({ summary, staleness }: Report): Message {
 }
 
 export function notesOf({ findings }: Report): readonly Message[] {
-  return findings.filter(({ source }) => source !== 'Suggestion').map(noteOf);
+  return findings.map(noteOf).filter((note) => note !== '');
 }
 
 function findingData(finding: ReportFinding, steps: readonly Step[]): FindingData<Message> {
