@@ -22,6 +22,7 @@ const reportCauses = [
   'PvcDeleting',
   'PodDown',
   'PodUnread',
+  'PodStaysOutside',
   'MemberNotLive',
   'MemberElsewhere',
   'DataNotCompared',

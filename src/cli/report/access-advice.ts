@@ -16,9 +16,13 @@ import type { StoreArguments } from '../io/repeated-flags.ts';
 import { found, orNoStep } from './findings.ts';
 
 /** `retry` is the subcommand that the user runs next, with its own flags. */
-export function accessFindings(inspection: Inspection, retry: readonly string[]): readonly Finding[] {
+export function accessFindings(
+  inspection: Inspection,
+  retry: readonly string[],
+  outsiders: ReadonlySet<string>,
+): readonly Finding[] {
   const { context, readErrors } = inspection;
-  const results = [...context.raft.newest.values()].map(({ result }) => result);
+  const results = [...context.raft.newest].flatMap(([pod, { result }]) => (outsiders.has(pod) ? [] : result));
   const isRefused = results.some(isRefusal);
   const failsTls = results.some((result) => result.kind === 'failed' && result.failure === 'tls');
   if (readErrors.length > 0) return isRefused || failsTls ? readErrorFindings(inspection, 'Access') : [];
@@ -74,7 +78,7 @@ export function withEverySet({ given, discovered, skipped }: Inspection): StoreA
   return { ...given, named: [...new Set([...sets, ...given.named, ...skipped])] };
 }
 
-/** Other credentials are no remedy if only non-members refuse them, such as an Arc compactor with a token of its own. */
+/** Other credentials are no remedy if only non-members refuse them. */
 function outsiderNote({ context: { raft, state }, status }: Inspection): string | undefined {
   const refusing = [...raft.newest].flatMap(([pod, { result }]) => (isRefusal(result) ? pod : []));
   const absent = new Set(status.absentees?.map(({ pod }) => pod));

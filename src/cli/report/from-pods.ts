@@ -25,6 +25,7 @@ import type { ReportFinding } from './findings.ts';
 import { byName, dataRisks, memberReport, outdatedFindings, withoutResponders } from './members.ts';
 import type { Response } from './members.ts';
 import { podCauses, repairs, runningElsewhere } from './pod-causes.ts';
+import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { replicaFindings } from './replicas.ts';
@@ -58,16 +59,18 @@ export function reportFromPods(
   const sealedPods = [...context.raft.newest].flatMap(([pod, { result }]) =>
     failureOf(result) === 'sealed' ? pod : [],
   );
+  const outsiders = outsidersOf(status, snapshot, type);
   const conclusion = conclude(status, members, snapshot, {
     sealedPods,
     downPods: [...down.keys()],
+    outsiders,
     readFailure: readFailureOf(inspection),
   });
 
   const cluster = assess(context);
   const faults = faultFindings(inspection, cluster);
   const explained = new Set(faults.flatMap((fault) => (quotesError(fault, context) ? fault.subjects : [])));
-  const ofPods = podCauses(inspection, { members, down, elsewhere, explained });
+  const ofPods = podCauses(inspection, { members, down, elsewhere, explained: explained.union(outsiders) });
   const failures = failureFindings(withoutResponders(down, members));
   const hasView = context.raft.newest.values().some(({ result }) => result.kind === 'view');
   const isStateSaid = faults.some(({ source }) => source === 'QuorumUnknown');
@@ -82,7 +85,7 @@ export function reportFromPods(
     ...failures.look,
     ...configurationProblem(inspection),
     ...startFindings(inspection),
-    ...accessFindings(inspection, retry),
+    ...accessFindings(inspection, retry, outsiders),
     ...dataRisks(dead, 'removalRisk', cluster).map(([name, risk]) =>
       orNoStep(found('Data', 'DataAtRisk', risk, name), 'The plugin cannot tell whether you still need that data.'),
     ),
@@ -94,6 +97,7 @@ export function reportFromPods(
   const remarks = [
     ...certificateFindings(status, causes),
     ...(unsupported === undefined || isUnsupportedSaid ? [] : [found('Remark', 'StoreUnsupported', unsupported)]),
+    ...outsiderRemarks(outsiders),
     ...toleranceGain(conclusion),
     ...outdatedFindings(snapshot),
   ];

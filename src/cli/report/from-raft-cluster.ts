@@ -21,6 +21,7 @@ import type { ReportFinding } from './findings.ts';
 import { byName, memberReport, outdatedFindings, responds, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
 import { operationOf } from './operation.ts';
+import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { streamFindings } from './replicas.ts';
@@ -55,9 +56,11 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   const { namespace } = snapshot;
   const operation = operationOf({ ...cluster, namespace });
   const { state: guardState, problem } = operation.disruptionGuard;
+  const outsiders = outsidersOf(status, snapshot, spec.store.type);
   const conclusion = conclude(status, members, snapshot, {
     sealedPods,
     downPods: [...down.keys()],
+    outsiders,
     guard: problem && guardState,
   });
   const stored = storedFindings({ ...cluster, namespace });
@@ -66,7 +69,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...failures.causes,
     ...conditionFindings(status, stored),
     ...(conditionOf(status, 'Stalled')?.reason === 'StoreAlarm' ? [] : streamFindings(members, 'Pod')),
-    ...podFindings(status, stored, down),
+    ...podFindings(status, stored, down, outsiders),
     ...memberFindings(status, stored, members, down),
     ...failures.look,
     ...ownAdvice(cluster, members, namespace),
@@ -74,6 +77,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
   ];
   const remarks = [
     ...certificateFindings(status, causes),
+    ...outsiderRemarks(outsiders),
     ...toleranceGain(conclusion),
     ...outdatedFindings(snapshot).map((finding) => withVia(finding, viaRaftCluster(storeArgumentsOf(spec)))),
   ];
@@ -105,13 +109,14 @@ function podFindings(
   status: RaftClusterStatus,
   stored: readonly Finding[],
   down: ReadonlyMap<string, PodFailure>,
+  outsiders: ReadonlySet<string>,
 ): readonly ReportFinding[] {
   if (conditionOf(status, 'QuorumHealthy')?.status !== 'True') return [];
   const isAnyMissing = faultsIn(status).some(({ source }) => source === 'Membership');
   const entries = (status.absentees ?? []).flatMap(({ pod, why, message }) => {
     const missing = findAmong(stored, 'Membership', pod);
     const isImplied = down.has(pod) && ['Unreachable', 'NotAsked'].includes(why) && !(missing && isAnyMissing);
-    return isImplied
+    return isImplied || outsiders.has(pod)
       ? []
       : [[pod, missing ?? findAmong(stored, 'Pod', pod) ?? quoted('Pod', why, message, pod)] as const];
   });

@@ -18,7 +18,7 @@ interface Known {
   /** What Kubernetes reports about these pods is a better cause than the error of the query. */
   readonly down: ReadonlyMap<string, unknown>;
   readonly elsewhere: ReadonlyMap<string, string>;
-  /** The pods whose errors the findings on missing members quote. */
+  /** The pods whose errors other findings explain. */
   readonly explained: ReadonlySet<string>;
 }
 

@@ -29,6 +29,8 @@ interface OtherFindings {
   readonly sealedPods: readonly string[];
   /** Desired pods whose store does not run. */
   readonly downPods: readonly string[];
+  /** Pods that cannot be queried, and can be neither members nor another cluster. */
+  readonly outsiders: ReadonlySet<string>;
   /** The state of a disruption guard that needs attention. */
   readonly guard?: string | undefined;
   /** Why no pod could be read, if they all fail alike. */
@@ -40,7 +42,7 @@ export function conclude(
   status: RaftClusterStatus,
   members: readonly MemberReport[],
   snapshot: Snapshot,
-  { sealedPods, downPods, guard, readFailure }: OtherFindings,
+  { sealedPods, downPods, outsiders, guard, readFailure }: OtherFindings,
 ): Counts & Pick<Report, 'verdict' | 'summary' | 'headlines' | 'certificates' | 'members' | 'otherPods'> {
   const counts = countsOf(status, members);
   const sealed = [
@@ -65,7 +67,8 @@ export function conclude(
   // Such a pod may lead a second cluster.
   const unqueried = (status.absentees ?? []).filter(
     ({ pod, why }) =>
-      ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why) && ![...sealed, ...downPods].includes(pod),
+      ['Unreachable', 'Unauthorized', 'NotAsked'].includes(why) &&
+      ![...sealed, ...downPods, ...outsiders].includes(pod),
   );
   const health = conditionOf(status, 'QuorumHealthy');
   const isKnown = health !== undefined && health.status !== 'Unknown';
