@@ -27,6 +27,8 @@ export interface Shape {
   readonly type: 'Etcd' | 'Arc';
   /** The replicas of each StatefulSet. */
   readonly sets: Readonly<Record<string, number>>;
+  /** The StatefulSet whose pods are not members. */
+  readonly outside?: string;
 }
 
 export class BrokenStore {
@@ -41,7 +43,8 @@ export class BrokenStore {
     this.#shape = shape;
     this.world = verifiedBy(shape.type === 'Etcd' ? 'quorumRead' : 'comparison', cluster);
     for (const [set, replicas] of Object.entries(shape.sets)) {
-      this.world.set(set, { replicas, revision: 'old', claims: ['data'] }).voters(replicas, set);
+      this.world.set(set, { replicas, revision: 'old', claims: ['data'] });
+      if (set !== shape.outside) this.world.voters(replicas, set);
       for (let ordinal = 0; ordinal < replicas; ordinal++) this.pods.unshift(`${set}-${ordinal}`);
     }
     for (const pod of this.pods) this.world.responds(pod, { version: shape.type === 'Etcd' ? '3.7.3' : '26.06.3' });

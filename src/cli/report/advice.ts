@@ -7,7 +7,7 @@ import { sentences, text } from '../../api/advice/text.ts';
 import { spreadingFindings } from './failure-domains.ts';
 import { found, isCause, labelled, trimmed, withoutDetails } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
-import { lookAtMember } from './look.ts';
+import { lookAtMember, setNameOf } from './look.ts';
 import { guardFinding } from './operation.ts';
 import type { Report } from './report.ts';
 
@@ -38,14 +38,32 @@ export function allFindings(report: Report): readonly ReportFinding[] {
     ...(findings.some(isCause) ? [] : spreadingFindings(report)),
   ];
   const next = nextStep(all.filter(({ source }) => source !== 'Suggestion'));
-  const look = verdict === 'healthy' || next?.steps.some(hasCommand) === true ? undefined : lookAtMember(report);
+  const look = verdict === 'healthy' || next?.steps.some(hasCommand) === true ? undefined : lastResort(report, all);
   return ranked(look ? [look, ...all] : all);
 }
 
+/** The look at a pod for a screen without another command. A pod that never joins is worth one only if nothing has a step. */
+export function lastResort(report: Report, findings: readonly Finding[] = allFindings(report)): Finding | undefined {
+  const hasStep = nextStep(findings.filter(({ cause }) => cause !== 'CauseUnknown')) !== undefined;
+  const otherPods = (report.otherPods ?? []).filter(({ name }) => !hasStep || !neverJoins(name, report));
+  return lookAtMember({ ...report, otherPods });
+}
+
+/** It runs beside a leader, in a StatefulSet that has no member. */
+function neverJoins(name: string, { members, otherPods = [] }: Report): boolean {
+  const isRunning = otherPods.some((pod) => pod.name === name && pod.podStatus === 'Running');
+  const hasSibling = members.some(({ pod }) => pod !== undefined && setNameOf(pod) === setNameOf(name));
+  return isRunning && !hasSibling && members.some(({ role }) => role === 'leader');
+}
+
 /** A guard that refuses evictions beside a broken store only repeats that. */
-function guardFindings({ operation, findings }: Report): readonly ReportFinding[] {
-  const guard = operation?.disruptionGuard;
-  const isImplied = guard?.state === 'EvictionsBlocked' && guard.waiting === undefined && findings.some(isCause);
+function guardFindings(report: Report): readonly ReportFinding[] {
+  const guard = report.operation?.disruptionGuard;
+  const isBroken = report.findings.some(
+    (finding) =>
+      isCause(finding) && !(finding.source === 'Pod' && finding.subjects.every((pod) => neverJoins(pod, report))),
+  );
+  const isImplied = guard?.state === 'EvictionsBlocked' && guard.waiting === undefined && isBroken;
   const finding = guard && !isImplied ? guardFinding(guard) : undefined;
   return finding ? [finding] : [];
 }
@@ -64,7 +82,7 @@ export function adviceOf(report: Report): Advice {
   const remarks = findings.filter(({ source }) => source === 'Remark');
   const steps = next ? next.steps.slice(leadingCount(next.steps)) : [];
   const source = next && steps.length > 0 ? next.finding : undefined;
-  const required = requiredCount(source, causes);
+  const required = requiredCount(next?.finding, causes);
   const hasOtherCommands = (finding: Finding) =>
     finding.steps.some((each) => hasCommand(each) && !steps.includes(each));
   const statesOf = (some: readonly ReportFinding[], isRequired: boolean) =>
@@ -98,10 +116,10 @@ function requiredCount(source: Finding | undefined, causes: readonly Finding[]):
 
 /**
  * What a finding says before its first command. Details repeat the table. A member's were trimmed for its pod already, and
- * those of the guard explain its step.
+ * those of the guard may be all that it has to say.
  */
 function preambleOf({ source, state, steps }: Finding, isRequired: boolean): Message {
-  const keepsDetails = source === 'Member' || (source === 'DisruptionGuard' && isRequired);
+  const keepsDetails = source === 'Member' || (source === 'DisruptionGuard' && isRequired && !steps.some(hasCommand));
   const described = sentences(...steps.slice(0, leadingCount(steps)));
   return trimmed(text`${keepsDetails ? state : withoutDetails(state)}${described}`);
 }

@@ -36,6 +36,10 @@ function lookAt({ name, podStatus }: OtherPod, namespace: string): Step {
     return step({ kind: 'ShowPreviousLog', namespace, pods: [name] }, { lead: `To see why ${name} fails, run` });
   const wording = { lead: `To see why ${name} does not run, run` };
   return podStatus === 'missing'
-    ? step({ kind: 'DescribeStatefulSet', namespace, statefulSet: name.replace(/-\d+$/, '') }, wording)
+    ? step({ kind: 'DescribeStatefulSet', namespace, statefulSet: setNameOf(name) }, wording)
     : step({ kind: 'DescribePod', namespace, pods: [name] }, wording);
+}
+
+export function setNameOf(pod: string): string {
+  return pod.slice(0, pod.lastIndexOf('-'));
 }

@@ -4,9 +4,8 @@ import type { Message } from '../../api/advice/message.ts';
 import { withPaths } from '../../api/links.ts';
 import { beginningsOf } from '../io/layout.ts';
 import type { Line } from '../io/terminal.ts';
-import { adviceOf } from './advice.ts';
+import { adviceOf, lastResort } from './advice.ts';
 import { noteOf } from './findings.ts';
-import { lookAtMember } from './look.ts';
 import { briefTable } from './member-table.ts';
 import type { Report } from './report.ts';
 import { countLines, headline, paragraphs, removalTable, reportText } from './text.ts';
@@ -48,7 +47,7 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
   const essential = fits(linesOf(linked)) ? linked : withoutUrls(linked);
   // What is cut off may be a condition for the step, so a harmless one takes its place.
   if (!fits(linesOf(essential))) {
-    const look = lookAtMember(report);
+    const look = lastResort(report);
     return linesOf(clipped({ ...essential, step: look && noteOf(look) }, fits));
   }
 
