@@ -63,7 +63,7 @@ const failures: readonly (readonly [string, Failure, cause: RegExp, command: Reg
   [
     'one pod crash-loops',
     (store) => store.stop(store.pods[0] ?? '', crashed),
-    /OOMKilled.*Raise the memory limit/s,
+    /OOMKilled/,
     /^kubectl raft restart .* --pod=/,
   ],
   [

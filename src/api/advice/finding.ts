@@ -3,7 +3,7 @@ import { restoreCommand } from './command.ts';
 import { render } from './message.ts';
 import type { Diagnosed, Message, MessagePart } from './message.ts';
 import type { Step } from './step.ts';
-import { detail, evidence, fromParts, partsOf, sentences, text } from './text.ts';
+import { detail, evidence, fromParts, partsOf, sentences } from './text.ts';
 import type { Evidence } from './text.ts';
 import type { StoredFinding } from '../status-findings.ts';
 
@@ -71,7 +71,14 @@ export function findingOf(about: Pick<Finding, 'source' | 'cause' | 'subjects'>,
 
 /** The finding as one message again. */
 export function wholeMessage({ state, steps }: Pick<Finding, 'state' | 'steps'>): Message {
-  return text`${state}${sentences(...steps)}`;
+  return sentences(trimmed(state), ...steps);
+}
+
+/** Without the space that stood between it and a step. */
+export function trimmed(message: Message): Message {
+  const parts = partsOf<MessagePart>(message);
+  const last = parts.at(-1);
+  return typeof last === 'string' ? fromParts([...parts.slice(0, -1), last.trimEnd()]) : message;
 }
 
 export function evidenceOf({ state }: Finding): readonly Evidence[] {

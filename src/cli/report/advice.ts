@@ -1,13 +1,15 @@
 /** Gathers every finding of a report, and divides them into what one screen has to show and what it may leave out. */
+import { wholeMessage } from '../../api/advice/finding.ts';
 import type { Finding } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { hasCommand, nextStep, ranked } from '../../api/advice/ranking.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
+import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
 import { spreadingFindings } from './failure-domains.ts';
-import { found, isCause, labelled, trimmed, withoutDetails } from './findings.ts';
+import { found, isCause, labelled, withoutDetails } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
-import { lookAtMember, setNameOf } from './look.ts';
+import { lookAtMember } from './look.ts';
 import { guardFinding } from './operation.ts';
 import type { Report } from './report.ts';
 
@@ -120,8 +122,10 @@ function requiredCount(source: Finding | undefined, causes: readonly Finding[]):
  */
 function preambleOf({ source, state, steps }: Finding, isRequired: boolean): Message {
   const keepsDetails = source === 'Member' || (source === 'DisruptionGuard' && isRequired && !steps.some(hasCommand));
-  const described = sentences(...steps.slice(0, leadingCount(steps)));
-  return trimmed(text`${keepsDetails ? state : withoutDetails(state)}${described}`);
+  return wholeMessage({
+    state: keepsDetails ? state : withoutDetails(state),
+    steps: steps.slice(0, leadingCount(steps)),
+  });
 }
 
 /** How many steps are only described, and come before the first with a command or the step that it completes. */

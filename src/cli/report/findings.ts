@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { Cause } from '../../api/advice/causes.ts';
-import { findingOf, wholeMessage } from '../../api/advice/finding.ts';
+import { findingOf, trimmed, wholeMessage } from '../../api/advice/finding.ts';
 import type { Finding, FindingSource } from '../../api/advice/finding.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import type { Step } from '../../api/advice/step.ts';
@@ -79,18 +79,6 @@ export function withoutDetails(message: Message, which: 'all' | 'leading' = 'all
       return (index === 0 ? part.trimStart() : part).replaceAll(/ {2,}/g, ' ');
     }),
   );
-}
-
-/** Without the space that stood between it and a step. */
-export function trimmed(message: Message): Message {
-  const parts = partsOf<MessagePart>(message);
-  const last = parts.at(-1);
-  return typeof last === 'string' ? fromParts([...parts.slice(0, -1), last.trimEnd()]) : message;
-}
-
-/** The finding with other words for its state. One without steps ends with them. */
-export function withState<Each extends Finding>(finding: Each, state: Message): Each {
-  return { ...finding, state: finding.steps.length > 0 ? state : trimmed(state) };
 }
 
 export function isEmpty({ state, steps }: Finding): boolean {

@@ -71,7 +71,8 @@ export function reportFromPods(
   const faults = faultFindings(inspection, cluster);
   const explained = new Set(faults.flatMap((fault) => (quotesError(fault, context) ? fault.subjects : [])));
   const ofPods = podCauses(inspection, { members, down, elsewhere, explained: explained.union(outsiders) });
-  const failures = failureFindings(withoutResponders(down, members));
+  const ofMembers = repairs(inspection, cluster, down);
+  const failures = failureFindings(withoutResponders(down, members), ofMembers);
   const hasView = context.raft.newest.values().some(({ result }) => result.kind === 'view');
   const isStateSaid = faults.some(({ source }) => source === 'QuorumUnknown');
   const dead = members.filter(({ state }) => state === 'dead');
@@ -81,7 +82,7 @@ export function reportFromPods(
     ...lossFindings(context),
     ...(!isStateSaid && (hasView || ofPods.length + failures.causes.length === 0) ? stateCause(cluster) : []),
     ...ofPods,
-    ...repairs(inspection, cluster, down),
+    ...ofMembers,
     ...failures.look,
     ...configurationProblem(inspection),
     ...startFindings(inspection),

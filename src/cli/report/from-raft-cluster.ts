@@ -64,13 +64,14 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     guard: problem && guardState,
   });
   const stored = storedFindings({ ...cluster, namespace });
-  const failures = failureFindings(withoutResponders(down, members));
+  const ofMembers = memberFindings(status, stored, members, down);
+  const failures = failureFindings(withoutResponders(down, members), ofMembers);
   const causes = [
     ...failures.causes,
     ...conditionFindings(status, stored),
     ...(conditionOf(status, 'Stalled')?.reason === 'StoreAlarm' ? [] : streamFindings(members, 'Pod')),
     ...podFindings(status, stored, down, outsiders),
-    ...memberFindings(status, stored, members, down),
+    ...ofMembers,
     ...failures.look,
     ...ownAdvice(cluster, members, namespace),
     ...stored.filter((finding) => !isKnownSource(finding)),

@@ -2,6 +2,7 @@ import type { Finding } from '../../api/advice/finding.ts';
 import { step } from '../../api/advice/step.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
+import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
 import { found } from './findings.ts';
 import { responds } from './members.ts';
 import type { OtherPod } from './members.ts';
@@ -38,8 +39,4 @@ function lookAt({ name, podStatus }: OtherPod, namespace: string): Step {
   return podStatus === 'missing'
     ? step({ kind: 'DescribeStatefulSet', namespace, statefulSet: setNameOf(name) }, wording)
     : step({ kind: 'DescribePod', namespace, pods: [name] }, wording);
-}
-
-export function setNameOf(pod: string): string {
-  return pod.slice(0, pod.lastIndexOf('-'));
 }

@@ -8,7 +8,7 @@ import { showsContact } from '../../membership/state/signs-of-life.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { found, inNameOrder, merged, orNoStep, withoutNeedlessLabel } from './findings.ts';
+import { found, inNameOrder, merged, orNoStep, withoutDetails, withoutNeedlessLabel } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
 import type { MemberReport } from './members.ts';
 import { unknownPodFinding } from './vault-setup.ts';
@@ -83,7 +83,9 @@ export function repairs(
     const { name, pod = name } = assessment.target;
     const isAssessed = !assessment.live && (down.has(pod) || !unreached.has(pod));
     const advice = isAssessed ? memberAdvice(assessment, cluster) : undefined;
-    return advice === undefined ? [] : [[pod, found('Member', assessment.refusal.reason, advice, pod)] as const];
+    return advice === undefined
+      ? []
+      : [[pod, found('Member', assessment.refusal.reason, withoutDetails(advice), pod)] as const];
   });
   return merged(inNameOrder(entries)).map(withoutNeedlessLabel);
 }

@@ -4,9 +4,11 @@ import type { Finding } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import type { CommandKind, OtherCommand } from '../../api/advice/command.ts';
+import type { Step } from '../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { isContainerCrashLooping } from '../../controller/cache/projections.ts';
 import type * as k8s from '../../kube/models.ts';
+import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { nodeLost } from '../../membership/model/pod-problem.ts';
 import type { Settings } from '../../membership/model/settings.ts';
@@ -21,6 +23,8 @@ export interface PodFailure {
   readonly cause: Message;
   /** A command that shows more. Absent while the pod is only starting or stopping. */
   readonly details?: OtherCommand;
+  /** For a failure that says nothing about the store's data. */
+  readonly crash?: 'OutOfMemory' | 'InitContainerFails' | undefined;
 }
 
 /** By name, the desired pods of a store that are down. */
@@ -63,21 +67,39 @@ export function podFailure(pod: Pod | undefined, settings: Settings): PodFailure
   // The termination message is left out: it can be the end of the log, with whatever the store printed.
   const how = `exited with code ${Number(at(exit, 'exitCode'))} (${textAt(exit, 'reason') ?? 'Error'})`;
   const isPrevious = at(container, 'state', 'terminated') === undefined;
+  const ofInit = unfinished.includes(container) ? 'InitContainerFails' : undefined;
   return {
+    crash: at(exit, 'reason') === 'OOMKilled' ? 'OutOfMemory' : ofInit,
     cause: isPrevious ? `${subject} is crash-looping: it ${how}.` : `${subject} ${how}.`,
     details: { kind: 'ShowContainerLog', namespace, pod: name, container: textAt(container, 'name') ?? '', isPrevious },
   };
 }
 
-/** One finding for each cause, and one with the command for the first pod. That comes after any repair of a member. */
-export function failureFindings(down: ReadonlyMap<string, PodFailure>) {
+/**
+ * One finding for each cause, and one with the command for the first pod, which comes after any repair of a member. A crash
+ * has its steps at once, unless one of the operator's `repairs` has them.
+ */
+export function failureFindings(down: ReadonlyMap<string, PodFailure>, repairs: readonly Finding[]) {
+  const stepsFor = (pod: string): readonly Step[] => {
+    const { crash, details } = down.get(pod) ?? {};
+    if (!details || !crash || repairs.some(({ cause, subjects }) => cause === crash && subjects.includes(pod)))
+      return [];
+    if (crash === 'InitContainerFails') return [lookAt(pod, details)];
+    const statefulSet = setNameOf(pod);
+    const lead = `Raise the memory limit of that container in the pod template of StatefulSet ${statefulSet}`;
+    return [step({ kind: 'RaiseMemoryLimit', statefulSet }, { lead }), { ...lookAt(pod, details), isSequel: true }];
+  };
   const causes: readonly ReportFinding[] = merged(
-    [...down].map(([pod, { cause }]) => [pod, found('Container', 'PodDown', cause, pod)]),
+    [...down].map(([pod, { cause, crash = 'PodDown' }]) => [pod, found('Container', crash, cause, pod)]),
+  ).map((finding) => ({ ...finding, steps: stepsFor(finding.subjects[0] ?? '') }));
+  const looks = [...down].flatMap(([pod, { details }]) =>
+    details ? found('Member', 'PodDown', text`${lookAt(pod, details)}`, pod) : [],
   );
-  const looks: readonly Finding[] = [...down].flatMap(([pod, { details }]) =>
-    details ? found('Member', 'PodDown', text`${step(details, { lead: `To see why ${pod} fails, run` })}`, pod) : [],
-  );
-  return { causes, look: looks.slice(0, 1) };
+  return { causes, look: causes.some(({ steps }) => steps.length > 0) ? [] : looks.slice(0, 1) };
+}
+
+function lookAt(pod: string, details: OtherCommand): Step {
+  return step(details, { lead: `To see why ${pod} fails, run` });
 }
 
 /** The cause and the command, before the operator's finding if there is one. That may have such a command already. */

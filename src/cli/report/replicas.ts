@@ -1,4 +1,5 @@
 /** What a report says about a store whose members hold replicas of streams. For other stores, nothing. */
+import { trimmed } from '../../api/advice/finding.ts';
 import type { Finding } from '../../api/advice/finding.ts';
 import { stepsIn } from '../../api/advice/message.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
@@ -21,7 +22,7 @@ import { quorumOf } from '../../membership/views/quorum.ts';
 import { cannotRemoveIn, holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { readErrorFindings } from './access-advice.ts';
-import { found, trimmed } from './findings.ts';
+import { found } from './findings.ts';
 import type { MemberReport } from './members.ts';
 import type { Report } from './report.ts';
 import { inStopOrder } from './room.ts';

@@ -7,7 +7,7 @@ import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.t
 import type { MemberRow } from '../../membership/status/status.ts';
 import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { viaRaftCluster } from '../io/steps.ts';
-import { withoutDetails, withState, withVia } from './findings.ts';
+import { withoutDetails, withVia } from './findings.ts';
 
 export interface StoredStatus {
   readonly namespace: string;
@@ -40,5 +40,5 @@ export function quoted(source: FindingSource, cause: string, message: string, ..
 export function memberFinding(findings: readonly Finding[], row: MemberRow, isDown: boolean): Finding {
   const { id, name = id, reason, message } = row;
   const finding = findAmong(findings, 'Member', name) ?? quoted('Member', reason, message, name);
-  return withState(finding, withoutDetails(finding.state, isDown ? 'all' : 'leading'));
+  return { ...finding, state: withoutDetails(finding.state, isDown ? 'all' : 'leading') };
 }

@@ -1,3 +1,4 @@
+import { trimmed } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { describeTolerances } from '../../api/failure-domains.ts';
@@ -5,7 +6,7 @@ import { formatDuration } from '../../page/time.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { summaryOf } from './data.ts';
 import { spreadingFindings } from './failure-domains.ts';
-import { noteOf, trimmed } from './findings.ts';
+import { noteOf } from './findings.ts';
 import { fullTable } from './member-table.ts';
 import type { Report } from './report.ts';
 import { table } from '../io/terminal.ts';

@@ -44,7 +44,11 @@ export function repairAdvice(pod: string, context: Context): Message | undefined
 function afterCrash(pod: string, context: Context): Step {
   return crashOf(pod, context).outOfMemory === undefined
     ? replaceStep(pod, { condition: damagedData }, context)
-    : restartStep(pod, { condition: 'If the pod keeps its old limit', lead: 'restart it with' }, context);
+    : restartStep(
+        pod,
+        { condition: 'If the pod keeps its old limit', lead: 'restart it with', isSequel: true },
+        context,
+      );
 }
 
 /** Undefined unless Kubernetes reports why the pod does not run, and that is no sign of lost data. */
