@@ -1,5 +1,9 @@
 import { z } from 'zod';
 
+import { render } from './advice/message.ts';
+import type { Message } from './advice/message.ts';
+import { step } from './advice/step.ts';
+import { evidence, sentences, text } from './advice/text.ts';
 import { limits } from './limits.ts';
 import { time } from './status-values.ts';
 
@@ -32,10 +36,19 @@ export function dueCertificates(all: readonly CertificateStatus[] = []): readonl
 }
 
 /** The state of an expired or expiring certificate, and the remedy, as sentences. */
-export function describeCertificate({ role, subject, pod, notAfter, state }: CertificateStatus): string {
-  const name = [`The ${nouns[role]}`, subject && `"${subject}"`, pod && `of pod ${pod}`].filter(Boolean).join(' ');
+export function describeCertificate(due: CertificateStatus): string {
+  return render(certificateAdvice(due));
+}
+
+export function certificateAdvice({ role, subject, pod, notAfter, state }: CertificateStatus): Message {
+  const name = sentences(
+    `The ${nouns[role]}`,
+    subject && text`"${evidence('the certificate', subject)}"`,
+    pod && `of pod ${pod}`,
+  );
   const [verb, runbook] = state === 'Expired' ? ['expired', runbooks.expired] : ['expires', runbooks.expiring];
-  return `${name} ${verb} at ${notAfter}. ${remedies[role]}: see ${runbook}.`;
+  const renew = step({ kind: 'RenewCertificate' }, { lead: `${remedies[role]}: see ${runbook}` });
+  return text`${name} ${verb} at ${notAfter}. ${renew}`;
 }
 
 const nouns = { Server: 'server certificate', CA: 'CA certificate', Client: 'client certificate' } as const;

@@ -12,7 +12,7 @@ interface Store {
   readonly outlivedPod?: boolean;
 }
 
-async function reportOn({ isConnected = false, leads = false, outlivedPod = false }: Store): Promise<ReportData> {
+async function printed({ isConnected = false, leads = false, outlivedPod = false }: Store, output?: 'json') {
   const members = [0, 1, 2, 3].map((n) => ({
     ID: `${n + 10}`,
     name: `db-${n}`,
@@ -31,10 +31,17 @@ async function reportOn({ isConnected = false, leads = false, outlivedPod = fals
     status: { observedGeneration: 1, members: [{ id: 'd', suffrage: 'Voter', live: false, outlivedPod, ...verdict }] },
   };
   const objects = { raftclusters: outlivedPod ? [raftCluster] : [] };
-  const { session, written } = await fakeCluster({ containers: [etcdContainer], pods, objects, output: 'json' });
+  const { session, written } = await fakeCluster({
+    containers: [etcdContainer],
+    pods,
+    objects,
+    ...(output && { output }),
+  });
   await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
-  return JSON.parse(written.out) as ReportData;
+  return written.out;
 }
+
+const reportOn = async (store: Store) => JSON.parse(await printed(store, 'json')) as ReportData;
 
 test('a silent member without a pod is dead', async () => {
   expect(await reportOn({})).toMatchObject({ deadVoters: 1, summary: expect.stringContaining('1 dead voter.') });
@@ -50,3 +57,29 @@ test.each<readonly [string, Store, RegExp]>([
   expect(causes).toContainEqual(expect.stringMatching(cause));
   expect(notes.join()).not.toContain('Removing');
 });
+
+test('the JSON and the screen say why such a member has no step', async () => {
+  const noStep = 'The plugin cannot check a member that has no pod here.';
+  const { findings, nextStep } = await reportOn({ isConnected: true });
+  expect([findings[0], nextStep]).toMatchObject([
+    { cause: 'MemberElsewhere', subjects: ['db-3'], steps: [], noStep },
+    undefined,
+  ]);
+  expect(await printed({ isConnected: true })).toContain(`\n\n${noStep}\n`);
+});
+
+test('the JSON has the next step, with its names and its command', async () =>
+  expect((await reportOn({})).nextStep).toEqual({
+    source: 'Suggestion',
+    cause: 'DeadVoterPending',
+    subjects: ['db-3'],
+    steps: [
+      {
+        kind: 'PrintManifest',
+        names: { namespace: 'demo', store: ['sts/db'] },
+        risk: 'Reads',
+        message: expect.stringContaining('`kubectl raft init sts/db -n demo`'),
+        command: 'kubectl raft init sts/db -n demo',
+      },
+    ],
+  }));

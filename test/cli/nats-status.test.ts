@@ -153,7 +153,7 @@ describe('the preview', () => {
     [{ streams: { A: [0, 1, 2, 4] } }, '1 stream must first be lowered to 3 replicas: APP/A.'],
   ])('says what keeps the safe way from working with %j', async (nats, obstacle) => {
     const { preview } = await reportOn({ members: 5, ...nats }, { replicas: 3 });
-    expect(preview?.notes.join('\n')).toContain(obstacle);
+    expect(preview?.notes).toContainEqual(expect.stringContaining(obstacle));
   });
 
   test.each([

@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { Message } from '../../src/api/advice/message.ts';
 import { step } from '../../src/api/advice/step.ts';
 import { sentences } from '../../src/api/advice/text.ts';
+import { dataOf } from '../../src/cli/report/data.ts';
 import { found } from '../../src/cli/report/findings.ts';
 import type { Report } from '../../src/cli/report/report.ts';
 import { screenText } from '../../src/cli/report/screen.ts';
@@ -130,6 +131,8 @@ describe.each(shapes)('a store with %s', (_, shape) => {
       for (const [set, replicas] of Object.entries(shape.sets))
         expect(text.match(new RegExp(`^${set}-\\d  `, 'gm'))).toHaveLength(replicas);
       expect(commands).toEqual([expect.stringMatching(command)]);
+      const unadvised = dataOf(report).findings.filter(({ steps, noStep }) => steps.length === 0 && !noStep);
+      expect(unadvised.filter(({ source }) => source !== 'Remark')).toEqual([]);
       expect(text.slice(text.indexOf(commands[0] ?? ''))).not.toMatch(/^MEMBER /m);
     });
   });

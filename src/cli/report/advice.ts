@@ -70,11 +70,14 @@ function guardFindings(report: Report): readonly ReportFinding[] {
   return finding ? [finding] : [];
 }
 
-/** A cause for which no remedy is known gets the step that shows more about its pod. */
-export function withLook(finding: Finding, report: Report): Finding {
-  if (!isCause(finding) || finding.steps.length > 0 || finding.noStep !== undefined) return finding;
+const noCommand = 'The plugin has no command for this cause.';
+
+/** A cause for which no remedy is known gets the step that shows more about its pod, or says that there is none. */
+export function withLook(finding: ReportFinding, report: Report): ReportFinding {
+  if (report.verdict === 'healthy' || finding.source === 'Remark') return finding;
+  if (finding.steps.length > 0 || finding.noStep !== undefined) return finding;
   const look = lookAtMember(report, finding.subjects) ?? lookAtMember(report);
-  return { ...finding, steps: look?.steps ?? [] };
+  return look ? { ...finding, steps: look.steps } : { ...finding, noStep: noCommand };
 }
 
 export function adviceOf(report: Report): Advice {
@@ -94,12 +97,14 @@ export function adviceOf(report: Report): Advice {
     });
   const action = sentences(...steps);
   const before = source ? findings.slice(0, findings.indexOf(source)) : findings;
+  const unadvised =
+    causes.length > 0 && findings.every((finding) => finding.steps.length === 0) ? noCommand : undefined;
   return {
     causes: statesOf(causes.slice(0, required), true),
     otherCauses: statesOf(causes.slice(required), false),
     remarks: statesOf(remarks, false),
     step: source && (preambleOf(source, true) === '' ? labelled(source, action) : action),
-    noStep: before.find((finding) => finding.source !== 'Remark' && finding.noStep !== undefined)?.noStep,
+    noStep: before.find((finding) => finding.source !== 'Remark' && finding.noStep !== undefined)?.noStep ?? unadvised,
     hasLaterSteps: source !== undefined && hasOtherCommands(source),
     isComplete:
       // The settings of a RaftCluster are always left out.

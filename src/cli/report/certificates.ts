@@ -1,6 +1,6 @@
 import { evidenceOf } from '../../api/advice/finding.ts';
 import type { Finding } from '../../api/advice/finding.ts';
-import { describeCertificate, dueCertificates } from '../../api/certificates.ts';
+import { certificateAdvice, dueCertificates } from '../../api/certificates.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { found } from './findings.ts';
 
@@ -22,5 +22,5 @@ export function certificateFindings(
   const errors = causes.flatMap(evidenceOf);
   return dueCertificates(certificates)
     .filter(({ notAfter, state }) => state !== 'Expired' || !errors.some(({ text }) => text.includes(notAfter)))
-    .map((certificate) => found('Remark', 'CertificateDue', describeCertificate(certificate)));
+    .map((certificate) => found('Remark', 'CertificateDue', certificateAdvice(certificate)));
 }

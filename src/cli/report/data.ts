@@ -51,7 +51,7 @@ export function dataOf(report: Report): ReportData<Message> {
     summary: summaryOf(report),
     notes: notesOf(report),
     causes: own.filter(isCause).map(noteOf),
-    findings: findings.map((finding) => findingData(finding, withLook(finding, report).steps)),
+    findings: findings.map((finding) => findingData(finding, withLook(finding, report))),
     ...(next && { nextStep: { ...identityOf(next.finding), steps: next.steps.map(stepData) } }),
   };
 }
@@ -65,13 +65,14 @@ export function notesOf({ findings }: Report): readonly Message[] {
   return findings.map(noteOf).filter((note) => note !== '');
 }
 
-function findingData(finding: ReportFinding, steps: readonly Step[]): FindingData<Message> {
+/** The message stays that of `notes`. */
+function findingData(finding: ReportFinding, { steps, noStep }: Finding): FindingData<Message> {
   return {
     ...identityOf(finding),
     message: noteOf(finding),
     evidence: evidenceOf(finding).map((quotation) => ({ source: quotation.source, text: text`${quotation}` })),
     steps: steps.map(stepData),
-    noStep: finding.noStep,
+    noStep,
   };
 }
 

@@ -5,6 +5,7 @@ import type { Cause } from '../../api/advice/causes.ts';
 import { findingOf, trimmed, wholeMessage } from '../../api/advice/finding.ts';
 import type { Finding, FindingSource } from '../../api/advice/finding.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
+import { isLook } from '../../api/advice/step.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { fromParts, partsOf, text } from '../../api/advice/text.ts';
 
@@ -65,6 +66,11 @@ export function inNameOrder<Value>(entries: Iterable<readonly [string, Value]>):
 /** The finding with steps that name their store in this way. */
 export function withVia<Each extends Finding>(finding: Each, via: Step['via']): Each {
   return { ...finding, steps: finding.steps.map((step) => ({ ...step, via })) };
+}
+
+/** For a finding of the operator. The plugin knows more about the pods, and chooses the one to look at itself. */
+export function withoutLooks(finding: Finding): Finding {
+  return { ...finding, steps: finding.steps.filter((step) => !isLook(step)) };
 }
 
 /** Leaves out the details, or only one that the message starts with, and the space beside each. */

@@ -20,7 +20,7 @@ import { viaStatefulSets } from '../io/steps.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { accessFindings } from './access-advice.ts';
 import { certificateFindings } from './certificates.ts';
-import { found, inNameOrder, merged, orNoStep, withVia } from './findings.ts';
+import { found, inNameOrder, merged, orNoStep, withoutLooks, withVia } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
 import { byName, dataRisks, memberReport, outdatedFindings, withoutResponders } from './members.ts';
 import type { Response } from './members.ts';
@@ -157,14 +157,16 @@ function faultFindings({ status }: Inspection, cluster: ClusterAssessment): read
   const { scaling, guard } = plan(cluster, cluster.context.facts.cluster.uid);
   const { findings } = diagnose({ ...cluster, scaling, guard });
   return faultsIn(status).flatMap(({ source }) => {
-    const own = findings.filter((finding) => finding.source === source);
+    const own = findings.filter((finding) => finding.source === source).map(withoutLooks);
     return source === 'Membership' ? merged(inNameOrder(own.map((each) => [each.subjects[0] ?? '', each]))) : own;
   });
 }
 
 function quotesError(finding: Finding, { raft }: Context): boolean {
-  const errors = [...raft.newest.values()].flatMap(({ result }) => (result.kind === 'view' ? [] : result.message));
-  return evidenceOf(finding).some((quotation) => errors.includes(quotation.text));
+  const errors = new Set(
+    raft.newest.values().flatMap(({ result }) => (result.kind === 'view' ? [] : [result.message])),
+  );
+  return evidenceOf(finding).some((quotation) => errors.has(quotation.text));
 }
 
 /** Why no leader is verified, unless the cause is a pod that `podCauses` names. */

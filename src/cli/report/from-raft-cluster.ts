@@ -77,6 +77,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...stored.filter((finding) => !isKnownSource(finding)),
   ];
   const remarks = [
+    ...stored.filter(({ source }) => source === 'Remark'),
     ...certificateFindings(status, causes),
     ...outsiderRemarks(outsiders),
     ...toleranceGain(conclusion),

@@ -15,8 +15,8 @@ const header = ['NAMESPACE', 'NAME', 'STORE', 'VOTERS', 'LIVE', 'DEAD', 'TOLERAN
 
 /** The widths do not depend on results, so each row can be printed as it arrives. */
 export function overviewOf(all: readonly Named[], hasNamespaces: boolean) {
-  const longest = (text: (store: Named) => string) =>
-    all.map(text).reduce((found, each) => (each.length > found.length ? each : found), '');
+  const longest = (cell: (store: Named) => string) =>
+    all.map(cell).reduce((found, each) => (each.length > found.length ? each : found), '');
   const widest = [
     longest(({ namespace }) => namespace),
     longest(({ name }) => name),

@@ -90,7 +90,7 @@ export function failureFindings(down: ReadonlyMap<string, PodFailure>, repairs: 
     return [step({ kind: 'RaiseMemoryLimit', statefulSet }, { lead }), { ...lookAt(pod, details), isSequel: true }];
   };
   const causes: readonly ReportFinding[] = merged(
-    [...down].map(([pod, { cause, crash = 'PodDown' }]) => [pod, found('Container', crash, cause, pod)]),
+    [...down].map(([pod, { cause, crash }]) => [pod, found('Container', crash ?? 'PodDown', cause, pod)]),
   ).map((finding) => ({ ...finding, steps: stepsFor(finding.subjects[0] ?? '') }));
   const looks = [...down].flatMap(([pod, { details }]) =>
     details ? found('Member', 'PodDown', text`${lookAt(pod, details)}`, pod) : [],

@@ -1,13 +1,12 @@
 /** The findings behind the conditions and rows of a RaftCluster's status. */
 import { restoreFinding } from '../../api/advice/finding.ts';
 import type { Finding, FindingSource } from '../../api/advice/finding.ts';
-import { isLook } from '../../api/advice/step.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { viaRaftCluster } from '../io/steps.ts';
-import { withoutDetails, withVia } from './findings.ts';
+import { withoutDetails, withoutLooks, withVia } from './findings.ts';
 
 export interface StoredStatus {
   readonly namespace: string;
@@ -18,12 +17,8 @@ export interface StoredStatus {
 
 export function storedFindings({ namespace, name, spec, status }: StoredStatus): readonly Finding[] {
   const via = viaRaftCluster(storeArgumentsOf(spec));
-  return (
-    (status.findings ?? [])
-      .map((each) => withVia(restoreFinding(each, { namespace, raftCluster: name }), via))
-      // The plugin knows more about the pods, and chooses the one to look at itself.
-      .map((finding) => ({ ...finding, steps: finding.steps.filter((each) => !isLook(each)) }))
-  );
+  const site = { namespace, raftCluster: name };
+  return (status.findings ?? []).map((each) => withoutLooks(withVia(restoreFinding(each, site), via)));
 }
 
 /** The finding of this source, and on this subject if there is one. */

@@ -73,6 +73,7 @@ export const reportCommands = {
 
   BackUpDeletingPvcs: local<{ readonly pvcs: readonly string[] }>('Reads', described),
   NameLeaderStatefulSet: local<object>('Reads', described),
+  RenewCertificate: local<object>('Changes', described),
   ReturnDeadPods: local<{ readonly pods: readonly string[] }>('Changes', described),
   SpreadPods: local<{ readonly pods: readonly string[] }>('Changes', described),
 } as const;
