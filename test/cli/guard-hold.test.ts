@@ -28,7 +28,7 @@ test.each(['unauthorized', 'timeout'] as const)(
   (failure) => {
     const out = screenOf('new', failure);
     expect(out).toContain('its own only seed');
-    expect(out.match(/^ {4}kubectl .*/gm)).toEqual([expect.not.stringContaining('kubectl logs')]);
+    expect(out.match(/^ {4}.*/gm)).toEqual([expect.stringContaining(`${reader}-0`)]);
   },
 );
 

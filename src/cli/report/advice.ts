@@ -77,7 +77,9 @@ export function withLook(finding: ReportFinding, report: Report): ReportFinding 
   if (report.verdict === 'healthy' || finding.source === 'Remark') return finding;
   if (finding.steps.length > 0 || finding.noStep !== undefined) return finding;
   const look = lookAtMember(report, finding.subjects) ?? lookAtMember(report);
-  return look ? { ...finding, steps: look.steps } : { ...finding, noStep: noCommand };
+  if (look) return { ...finding, steps: look.steps };
+  // A member without a pod to look at only waits for the operator.
+  return finding.source === 'Member' ? finding : { ...finding, noStep: noCommand };
 }
 
 export function adviceOf(report: Report): Advice {
@@ -97,14 +99,14 @@ export function adviceOf(report: Report): Advice {
     });
   const action = sentences(...steps);
   const before = source ? findings.slice(0, findings.indexOf(source)) : findings;
-  const unadvised =
-    causes.length > 0 && findings.every((finding) => finding.steps.length === 0) ? noCommand : undefined;
+  const isStepless = findings.every((finding) => finding.steps.length === 0);
+  const unadvised = before.map((finding) => (isStepless ? withLook(finding, report) : finding));
   return {
     causes: statesOf(causes.slice(0, required), true),
     otherCauses: statesOf(causes.slice(required), false),
     remarks: statesOf(remarks, false),
     step: source && (preambleOf(source, true) === '' ? labelled(source, action) : action),
-    noStep: before.find((finding) => finding.source !== 'Remark' && finding.noStep !== undefined)?.noStep ?? unadvised,
+    noStep: unadvised.find((finding) => finding.source !== 'Remark' && finding.noStep !== undefined)?.noStep,
     hasLaterSteps: source !== undefined && hasOtherCommands(source),
     isComplete:
       // The settings of a RaftCluster are always left out.
