@@ -8,17 +8,25 @@ const folder = join(import.meta.dirname, '../../src/api/advice/commands');
 
 const modules = await Promise.all(globSync(`${folder}/**/*.ts`).map(async (path) => (await import(path)) as object));
 
-/** With a repeat for a kind that two tables define. */
-export const kinds = modules
-  .flatMap((module) => Object.entries<object>({ ...module }))
-  .flatMap(([name, table]) => (name.endsWith('Commands') ? Object.keys(table) : [])) as readonly CommandKind[];
+const entries = modules
+  .flatMap((module) => Object.entries<Readonly<Record<string, object>>>({ ...module }))
+  .flatMap(([name, table]) => (name.endsWith('Commands') ? Object.entries(table) : []));
+
+/** With a repeat for a kind that has two builders. One table may include another. */
+export const kinds = entries
+  .filter(([kind, builder], index) => entries.findIndex((each) => each[0] === kind && each[1] === builder) === index)
+  .map(([kind]) => kind as CommandKind);
 
 export const sampleNamespace = 'paste';
 
 /** With its switches off and on. `suffix` ends each name that comes from a cluster, a store or a user. */
 export function samplesOf(kind: CommandKind, suffix = ''): readonly Command[] {
   return [false, true].map((isOn) => {
-    const names: Readonly<Record<string, unknown>> = { ...namesWith(suffix, isOn), ...special[kind], kind };
+    const names: Readonly<Record<string, unknown>> = {
+      ...namesWith(suffix, isOn),
+      ...(kind === 'ShowInitLog' && { values: [`init${suffix}`] }),
+      kind,
+    };
     return new Proxy(names, {
       get(_, name: string) {
         if (name in names) return names[name];
@@ -28,9 +36,6 @@ export function samplesOf(kind: CommandKind, suffix = ''): readonly Command[] {
     }) as unknown as Command;
   });
 }
-
-/** For a kind whose name means something else than usual. */
-const special: Partial<Record<CommandKind, object>> = {};
 
 function namesWith(suffix: string, isOn: boolean) {
   const named = (name: string) => name + suffix;

@@ -36,7 +36,7 @@ afterAll(async () => {
 });
 
 /** Errors that come only after the arguments were accepted. */
-const accepted = /Error from server|not found|does not exist|no objects passed/;
+const accepted = /Error from server|not found|does not exist|already exists|no objects passed|no terminal to confirm/;
 
 /** What kubectl or the plugin says against these arguments. */
 async function objectionTo(args: readonly string[]): Promise<string | undefined> {
@@ -46,13 +46,17 @@ async function objectionTo(args: readonly string[]): Promise<string | undefined>
   return code === 0 || hasReport || accepted.test(stderr) ? undefined : `kubectl ${args.join(' ')}: ${stderr}`;
 }
 
+function filledIn(argument: string): string {
+  return argument.replace(/=NAME(\[:KEY\])?$/, '=login');
+}
+
 // The user has to add the name of a context.
 test.each(kinds.filter((kind) => kind !== 'ChooseContext'))('%s is accepted', async (kind) => {
   const shell = clusterShell([`--kubeconfig=${bed.adminKubeconfig}`]);
   const lines = new Set(samplesOf(kind).flatMap((command) => commandLine(command, shell) ?? []));
   // One at a time, because the failure of the first would skip the others of its line.
   for (const [program, ...args] of [...lines].flatMap((line) => stubs.paste(line)))
-    if (program === 'kubectl') expect(await objectionTo(args)).toBeUndefined();
+    if (program === 'kubectl') expect(await objectionTo(args.map(filledIn))).toBeUndefined();
 });
 
 test.each([
