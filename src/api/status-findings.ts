@@ -1,9 +1,8 @@
 import { z } from 'zod';
 
-import { risks } from './advice/commands/builder.ts';
-import { stepNames } from './advice/commands/names.ts';
 import { limits } from './limits.ts';
 import { message } from './status-values.ts';
+import { risks, stepNames } from './step-fields.ts';
 
 /** Not an enum, so that an older version reads the values of a newer one. */
 const word = z

@@ -53,7 +53,7 @@ test('scenario-table.md lists the simulated scenarios in order', () => {
       String(Number.parseInt(number, 10)),
     ),
   );
-  expect(scenarioTable()).toEqual([...numbers]);
+  expect(scenarioTable()).toEqual([...numbers].toSorted((a, b) => Number(a) - Number(b)));
 });
 
 test('every disruption scenario that the limits and hazards name exists', () => {

@@ -1,6 +1,6 @@
 import { render } from '../../src/api/advice/message.ts';
 import { assess } from '../../src/membership/assess/assess.ts';
-import { explain } from '../../src/membership/diagnose/explain.ts';
+import { explain } from '../../src/membership/diagnose/advice/explain.ts';
 import type { Explanation } from '../../src/membership/model/explanation.ts';
 import type { Cluster } from './cluster.ts';
 

@@ -1,7 +1,7 @@
 import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';

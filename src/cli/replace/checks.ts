@@ -1,5 +1,5 @@
 /** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';

@@ -5,7 +5,7 @@ import { text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import { labelOf } from '../../api/text.ts';
 import { memberNameOf, templateProblem } from '../../membership/assess/rejoining.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { alarmAdvice } from '../../membership/diagnose/pods/alarms.ts';
 import type { Alarm } from '../../membership/model/evidence.ts';
 import { peerUrlOf } from '../../membership/model/peer-address.ts';

@@ -1,6 +1,7 @@
 import { evidenceOf } from '../../api/advice/finding.ts';
 import type { Finding } from '../../api/advice/finding.ts';
-import { certificateAdvice, dueCertificates } from '../../api/certificates.ts';
+import { certificateAdvice } from '../../api/advice/certificates.ts';
+import { dueCertificates } from '../../api/certificates.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { found } from './findings.ts';
 

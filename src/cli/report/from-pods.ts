@@ -6,7 +6,7 @@ import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { diagnose } from '../../membership/diagnose/diagnose.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { dataLossAdvice } from '../../membership/diagnose/pods/quorum.ts';
 import type { Reading, ReadResult } from '../../membership/model/evidence.ts';
 import { podName } from '../../membership/model/observation.ts';

@@ -7,7 +7,7 @@ import type { Placement } from '../../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { desiredPodsOf, inRange, podName } from '../../membership/model/observation.ts';
 import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';

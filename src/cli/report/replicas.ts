@@ -12,7 +12,7 @@ import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { firstFailure } from '../../membership/model/check.ts';
 import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { refuseScaleDown } from '../../membership/data/room-checks.ts';
 import type { ReplicaGroup } from '../../membership/model/evidence.ts';
 import { describeLagging } from '../../membership/assess/impaired-voters.ts';

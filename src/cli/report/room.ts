@@ -4,7 +4,7 @@ import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { loadsAfter, refuseScaleDown } from '../../membership/data/room-checks.ts';
 import { describeLoad, headroomPercent } from '../../membership/data/room.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import type { StorageKind } from '../../membership/model/evidence.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { memberTargets } from '../../membership/state/target.ts';

@@ -1,7 +1,7 @@
 import { sentences, text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import type { Moment } from '../../membership/model/observation.ts';
 import { nonMemberPods, nonVoterPods } from '../../membership/plan/disruption/restart/request.ts';
 import { planRestart, podsToRepair } from '../../membership/plan/disruption/restart/restart.ts';

@@ -1,4 +1,4 @@
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';

@@ -2,7 +2,7 @@ import { render } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import { explain } from '../../membership/diagnose/explain.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
 import type { EvictPod, TransferLeadership } from '../../membership/model/action.ts';
 import { labelIn } from '../../membership/model/identity.ts';
 import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';

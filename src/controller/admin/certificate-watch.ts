@@ -1,4 +1,4 @@
-import { describeCertificate } from '../../api/certificates.ts';
+import { describeCertificate } from '../../api/advice/certificates.ts';
 import type { CertificateStatus } from '../../api/certificates.ts';
 import type { ReadResult } from '../../membership/model/evidence.ts';
 import { certificatesIn, endOf } from '../../ports/certificates.ts';

@@ -1,6 +1,6 @@
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { LoginSymptom } from '../../membership/model/symptoms/login.ts';
+import type { LoginSymptom } from '../../membership/model/login-symptom.ts';
 import type { Failure } from '../../stores/common/driver.ts';
 import { failed } from '../../stores/common/errors.ts';
 

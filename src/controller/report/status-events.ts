@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import { describeCertificate, dueCertificates } from '../../api/certificates.ts';
+import { describeCertificate } from '../../api/advice/certificates.ts';
+import { dueCertificates } from '../../api/certificates.ts';
 import type { CertificateStatus } from '../../api/certificates.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Reason } from '../../api/reasons.ts';

@@ -4,7 +4,7 @@ import type { Explanation } from '../model/explanation.ts';
 import { memberNameFor } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { PodOrdinal, SetFacts } from '../model/observation.ts';
-import type { Rejoining, TemplateCannotJoin } from '../model/symptoms/members.ts';
+import type { Rejoining, TemplateCannotJoin } from '../model/symptoms.ts';
 import type { Context } from '../state/context.ts';
 import { pvcsOf } from '../views/volumes.ts';
 import { ageOf, lastRemovalIn } from './storage.ts';

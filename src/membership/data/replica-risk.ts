@@ -5,7 +5,7 @@ import type { Refusal } from '../model/check.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 import { podOrdinalOf } from '../model/identity.ts';
-import type { Size } from '../model/symptoms/data.ts';
+import type { Size } from '../model/symptoms.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { cannotRemoveIn, holdingsOf } from '../views/replicas.ts';

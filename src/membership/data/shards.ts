@@ -6,7 +6,7 @@ import { symptom } from '../model/explanation.ts';
 import { podOfMember } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
-import type { Size } from '../model/symptoms/data.ts';
+import type { Size } from '../model/symptoms.ts';
 import { isScalingDown, mayMemberLeave } from '../state/planned-removal.ts';
 import type { Target } from '../state/target.ts';
 import { sizeToKeep } from '../views/size.ts';

@@ -9,7 +9,7 @@ import type { DescribedKind } from './advice/in-words.ts';
 /** A step in words, or why there is none. */
 type Default = readonly [kind: DescribedKind, lead: string, condition?: string] | string;
 
-/** For the reasons that need a person, and whose message may only say what is the case. */
+/** For the reasons that need a user, and whose message may only say what is the case. */
 const defaults: Partial<Record<Reason, Default>> = {
   DataAtRisk: ['BringBackPods', 'Bring the pod back with its PVC'],
   DisksUnseen: ['EditSpec', 'unset spec.removal.lostDisks', 'If you cannot fix that'],
@@ -32,7 +32,7 @@ const defaults: Partial<Record<Reason, Default>> = {
 /** The other reasons that block a member are problems of the whole store. */
 const ofStore = 'The cause concerns the whole store, and not this member.';
 
-/** Gives a finding that needs a person a step, or says why it has none. Messages do not show either. */
+/** Gives a finding that needs a user a step, or says why it has none. Messages do not show either. */
 export function withDefaultStep(finding: Finding, reason: Reason, cluster: ClusterAssessment): Finding {
   if (finding.steps.length > 0 || finding.noStep !== undefined) return finding;
   const found = defaults[reason] ?? ofStore;

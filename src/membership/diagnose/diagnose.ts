@@ -14,7 +14,7 @@ import { draftConditions } from './conditions/conditions.ts';
 import { expiringToken } from './conditions/health.ts';
 import type { Reported, Results } from './conditions/results.ts';
 import { withDefaultStep } from './default-steps.ts';
-import { explain } from './explain.ts';
+import { explain } from './advice/explain.ts';
 import { diagnoseGuard } from './guard/guard.ts';
 import { memberMessage } from './member-message.ts';
 

@@ -3,7 +3,7 @@ import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import { describeVerdict } from '../assess/member-assessment.ts';
 import { whyNotLive } from '../assess/member-liveness.ts';
-import type { Draft } from './explain.ts';
+import type { Draft } from './advice/explain.ts';
 import { memberAdvice } from './pods/member.ts';
 
 /** For a member that is kept, the message also says why it is not live, and the remedy. */

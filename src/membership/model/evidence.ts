@@ -1,6 +1,6 @@
 /** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
 import type { ReplicaProblem } from '../../api/replica-problems.ts';
-import type { LoginSymptom } from './symptoms/login.ts';
+import type { LoginSymptom } from './login-symptom.ts';
 import type { Immovable, UserCommand } from './user-command.ts';
 
 export type Suffrage = 'Voter' | 'Nonvoter' | 'Staging';

@@ -11,7 +11,7 @@ function filesWith(...patterns: readonly RegExp[]): readonly string[] {
 // A verdict takes a type assertion, which the linter refuses unless a comment allows it.
 test('only the stop rule makes a verdict', () =>
   expect(filesWith(/\b(?:StopVerdict|stoppingStep)\b/, /no-unsafe-|@ts-/)).toEqual([
-    'src/membership/diagnose/stop-verdict.ts',
+    'src/membership/diagnose/pods/stop-verdict.ts',
   ]));
 
 test('no step is written out by hand, which would need no verdict', () =>

@@ -7,7 +7,7 @@ import { sentences } from '../../../src/api/advice/text.ts';
 import { assess } from '../../../src/membership/assess/assess.ts';
 import { manualSteps } from '../../../src/membership/data/evacuation-checks.ts';
 import { othersNeedUser } from '../../../src/membership/data/manual-steps.ts';
-import { explain } from '../../../src/membership/diagnose/explain.ts';
+import { explain } from '../../../src/membership/diagnose/advice/explain.ts';
 import type { ReplicaGroup } from '../../../src/membership/model/evidence.ts';
 import type { UserCommand } from '../../../src/membership/model/user-command.ts';
 import type { Context } from '../../../src/membership/state/context.ts';

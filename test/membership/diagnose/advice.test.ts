@@ -5,7 +5,7 @@ import { assess } from '../../../src/membership/assess/assess.ts';
 import { diagnose } from '../../../src/membership/diagnose/diagnose.ts';
 import { symptom } from '../../../src/membership/model/explanation.ts';
 import type { Symptom } from '../../../src/membership/model/explanation.ts';
-import type { LoginSymptom } from '../../../src/membership/model/symptoms/login.ts';
+import type { LoginSymptom } from '../../../src/membership/model/login-symptom.ts';
 import { plan } from '../../../src/membership/plan/plan.ts';
 import { cluster } from '../cluster.ts';
 import { explained } from '../explained.ts';

@@ -16,7 +16,7 @@ import { scalingTo } from '../plan/scaling-clusters.ts';
 const site = { namespace: 'db', raftCluster: 'arc' };
 
 /** It says why it has no step, or the plugin can rebuild every step from the status. */
-function isAnswered({ steps = [], noStep }: StoredFinding): boolean {
+function hasAdvice({ steps = [], noStep }: StoredFinding): boolean {
   return steps.length > 0 ? steps.every((step) => restoreCommand({ ...step, ...site })) : noStep !== undefined;
 }
 
@@ -36,7 +36,7 @@ test.each(blocking)('$expected has a step, or says why not: $name', ({ given, me
   // Without a leader, the finding on quorum stands for the members.
   if (leader !== undefined)
     expect([own.length, withoutStep.filter((cause) => !mayLackStep.has(cause))]).toEqual([1, []]);
-  expect([...own, ...stalledIn({ findings })].filter((finding) => !isAnswered(finding))).toEqual([]);
+  expect([...own, ...stalledIn({ findings })].filter((finding) => !hasAdvice(finding))).toEqual([]);
 });
 
 describe.each(tables)('$title', ({ names, passing, by }) => {
@@ -44,7 +44,7 @@ describe.each(tables)('$title', ({ names, passing, by }) => {
     const world = rows[name][0](passing(), 5 + by);
     world.reconcile();
     const { status } = world.after(601_000).reconcile();
-    expect(stalledIn(status).filter((finding) => !isAnswered(finding))).toEqual([]);
+    expect(stalledIn(status).filter((finding) => !hasAdvice(finding))).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import { assess } from '../../../src/membership/assess/assess.ts';
-import { replacementVerdict } from '../../../src/membership/diagnose/stop-verdict.ts';
+import { replacementVerdict } from '../../../src/membership/diagnose/pods/stop-verdict.ts';
 import { knownSets, runningPod } from '../../../src/membership/plan/disruption/budget/guard-context.ts';
 import { asRollout } from '../../../src/membership/plan/disruption/restart/restart.ts';
 import type { Cluster } from '../cluster.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { assess } from '../../../src/membership/assess/assess.ts';
-import { judgedStep, stopVerdict } from '../../../src/membership/diagnose/stop-verdict.ts';
+import { judgedStep, stopVerdict } from '../../../src/membership/diagnose/pods/stop-verdict.ts';
 import type { PodFacts } from '../../../src/membership/model/observation.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';

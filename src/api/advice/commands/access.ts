@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
+import { stepNames } from '../../step-fields.ts';
 import { local, stored } from './builder.ts';
-import { named, stepNames } from './names.ts';
+import { named } from './names.ts';
 
 const objectName = stepNames.statefulSet;
 

@@ -1,9 +1,7 @@
 import type { z } from 'zod';
 
 import { sh } from '../../shell.ts';
-
-/** What a step can cost, from least to most. */
-export const risks = ['Reads', 'Changes', 'MayLoseQuorum', 'MayLoseData'] as const;
+import type { risks } from '../../step-fields.ts';
 
 export type Risk = (typeof risks)[number];
 

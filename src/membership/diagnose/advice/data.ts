@@ -8,7 +8,7 @@ import { upgradePath } from '../../../api/stores.ts';
 import { someOf } from '../../../api/text.ts';
 import type { DataInputs } from '../../data/data-policy.ts';
 import { nounOf } from '../../data/evacuation-checks.ts';
-import type { DataSymptom } from '../../model/symptoms/data.ts';
+import type { DataSymptom } from '../../model/symptoms.ts';
 import type { UserCommand } from '../../model/user-command.ts';
 import { inWords } from './in-words.ts';
 import { scaleTo } from './scale-command.ts';

@@ -3,7 +3,7 @@ import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import type { Wording } from '../../../api/advice/step.ts';
 import { text } from '../../../api/advice/text.ts';
-import type { GuardSymptom } from '../../model/symptoms/guard.ts';
+import type { GuardSymptom } from '../../model/symptoms.ts';
 import { electionAdvice, secondSeedAdvice } from './seeds.ts';
 import type { AdviceTable } from './table.ts';
 

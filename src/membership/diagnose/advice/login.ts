@@ -1,7 +1,7 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import { text } from '../../../api/advice/text.ts';
-import type { LoginSymptom } from '../../model/symptoms/login.ts';
+import type { LoginSymptom } from '../../model/login-symptom.ts';
 import type { AdviceTable } from './table.ts';
 
 export const loginAdvice: AdviceTable<LoginSymptom> = {

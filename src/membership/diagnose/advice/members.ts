@@ -1,5 +1,5 @@
 import { text } from '../../../api/advice/text.ts';
-import type { MemberSymptom } from '../../model/symptoms/members.ts';
+import type { MemberSymptom } from '../../model/symptoms.ts';
 import { crashesOutsideAdvice, removedWhileRunningAdvice } from '../pods/non-member.ts';
 import { notRunningAdvice } from '../pods/not-running.ts';
 import { quorumLostAdvice } from '../pods/quorum.ts';

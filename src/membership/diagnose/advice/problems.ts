@@ -4,7 +4,7 @@ import type { Wording } from '../../../api/advice/step.ts';
 import { text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { namingAdvice } from '../../model/identity.ts';
-import type { ProblemSymptom } from '../../model/symptoms/problems.ts';
+import type { ProblemSymptom } from '../../model/symptoms.ts';
 import { setNameOf } from '../pods/not-running.ts';
 import type { AdviceTable } from './table.ts';
 

@@ -5,10 +5,10 @@ import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
 import { namingAdvice } from '../../model/identity.ts';
-import type { RemovalSymptom } from '../../model/symptoms/removal.ts';
+import type { RemovalSymptom } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { keepsVolumes } from '../../views/volumes.ts';
-import { stopVerdict } from '../stop-verdict.ts';
+import { stopVerdict } from '../pods/stop-verdict.ts';
 import { inWords } from './in-words.ts';
 import type { AdviceTable } from './table.ts';
 

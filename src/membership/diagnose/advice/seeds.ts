@@ -4,7 +4,7 @@ import { step } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { setInRollout } from '../../plan/disruption/budget/outdated-pods.ts';
-import { judgedStep } from '../stop-verdict.ts';
+import { judgedStep } from '../pods/stop-verdict.ts';
 
 /** Arc cannot transfer leadership, so only an election makes the pod the leader. This leaves the pod template alone. */
 export function electionAdvice(pod: string, leader: string, cluster: ClusterAssessment): Message {

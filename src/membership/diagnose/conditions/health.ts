@@ -1,7 +1,8 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { ranked } from '../../../api/advice/ranking.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
-import { describeCertificate, dueCertificates } from '../../../api/certificates.ts';
+import { describeCertificate } from '../../../api/advice/certificates.ts';
+import { dueCertificates } from '../../../api/certificates.ts';
 import type { Reason } from '../../../api/reasons.ts';
 import { describeReplicaProblems } from '../../../api/replica-problems.ts';
 import { isTested } from '../../../api/stores.ts';

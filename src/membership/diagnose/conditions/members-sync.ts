@@ -7,8 +7,8 @@ import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { isDesired } from '../../model/observation.ts';
 import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { isHibernating } from '../../views/hibernation.ts';
-import { explain } from '../explain.ts';
-import type { Draft } from '../explain.ts';
+import { explain } from '../advice/explain.ts';
+import type { Draft } from '../advice/explain.ts';
 import type { Reported, Results } from './results.ts';
 import { rejoining } from './progress.ts';
 

@@ -16,7 +16,7 @@ import type { InFlight } from '../../state/removal-progress.ts';
 import { reportedUnsupportedIn, unreadableIn } from '../../views/replicas.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { inWords } from '../advice/in-words.ts';
-import type { Draft } from '../explain.ts';
+import type { Draft } from '../advice/explain.ts';
 import { lockoutAdvice } from '../pods/quorum.ts';
 import type { Reported, Results } from './results.ts';
 import { storeAlarm } from './store-alarm.ts';

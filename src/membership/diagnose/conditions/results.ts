@@ -1,7 +1,7 @@
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { ConditionReport } from '../../model/records.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
-import type { Draft } from '../explain.ts';
+import type { Draft } from '../advice/explain.ts';
 import type { GuardDiagnosis } from '../guard/guard.ts';
 
 /** The results of a reconcile, which the conditions summarise. */

@@ -5,7 +5,7 @@ import { nameOf, podOfMember } from '../../model/identity.ts';
 import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { quotation } from '../../views/quotation.ts';
-import type { Draft } from '../explain.ts';
+import type { Draft } from '../advice/explain.ts';
 import { alarmAdvice } from '../pods/alarms.ts';
 import { replaceStep } from '../pods/repair.ts';
 

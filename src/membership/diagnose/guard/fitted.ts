@@ -5,8 +5,8 @@ import { limits } from '../../../api/limits.ts';
 import { withPaths } from '../../../api/links.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { SymptomPart } from '../../model/explanation.ts';
-import { explain } from '../explain.ts';
-import type { Draft } from '../explain.ts';
+import { explain } from '../advice/explain.ts';
+import type { Draft } from '../advice/explain.ts';
 
 type Form = Draft | MessagePart | SymptomPart;
 

@@ -24,8 +24,8 @@ import { describeFailure, failingSinceOf } from '../../plan/disruption/rollout/p
 import type { RolloutContext } from '../../plan/disruption/rollout/pod-health.ts';
 import { heldSets, rolloutDeadline } from '../../plan/disruption/rollout/rollout.ts';
 import type { RolloutPlan } from '../../plan/disruption/rollout/rollout.ts';
-import type { Draft } from '../explain.ts';
-import { judgedStep } from '../stop-verdict.ts';
+import type { Draft } from '../advice/explain.ts';
+import { judgedStep } from '../pods/stop-verdict.ts';
 
 type Sentences = readonly (Draft | Step | undefined)[];
 

@@ -6,7 +6,7 @@ import type { Context } from '../../state/context.ts';
 import { desiredPods } from '../../views/not-running.ts';
 import { setNameOf } from './not-running.ts';
 
-/** These end by themselves, or were asked for. */
+/** These end by themselves, or were requested. */
 const needNoUser: ReadonlySet<string> = new Set(['Leaving', 'RejoinDelay', 'Hibernating']);
 
 /** Gives a finding on quorum, a pod or a kept member for which no remedy is known the step that shows more. */

@@ -10,7 +10,7 @@ import { rejoiningOf, templateSymptom, unknownStartup } from '../../assess/rejoi
 import { isCrashLooping } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
 import type { Target } from '../../state/target.ts';
-import { stopVerdict } from '../stop-verdict.ts';
+import { stopVerdict } from './stop-verdict.ts';
 import { promotionAdvice, rejoinAdvice, templateAdvice } from './rejoin.ts';
 import { catchUpAdvice, damagedData, otherCauseAdvice, repairAdvice, replaceStep, revertAdvice } from './repair.ts';
 

@@ -3,7 +3,7 @@ import { step } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { crashLoop } from '../../model/pod-problem.ts';
-import type { Rejoining } from '../../model/symptoms/members.ts';
+import type { Rejoining } from '../../model/symptoms.ts';
 import { detailsStep } from './not-running.ts';
 import { rejoinAdvice } from './rejoin.ts';
 import { deletePodsStep, otherCauseAdvice, replaceStep } from './repair.ts';

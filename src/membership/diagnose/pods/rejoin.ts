@@ -12,10 +12,10 @@ import { podName } from '../../model/observation.ts';
 import type { PodOrdinal, SetFacts } from '../../model/observation.ts';
 import { peerUrlOf } from '../../model/peer-address.ts';
 import type { FinishedRemoval } from '../../model/records.ts';
-import type { Rejoining, TemplateCannotJoin } from '../../model/symptoms/members.ts';
+import type { Rejoining, TemplateCannotJoin } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { pvcsOf } from '../../views/volumes.ts';
-import { stopVerdict } from '../stop-verdict.ts';
+import { stopVerdict } from './stop-verdict.ts';
 import { deletePodsStep, opening } from './repair.ts';
 import type { Opening } from './repair.ts';
 

@@ -11,7 +11,7 @@ import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { failureOf, whyNotRunning } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
-import { judgedStep, stopVerdict } from '../stop-verdict.ts';
+import { judgedStep, stopVerdict } from './stop-verdict.ts';
 import { crashAdvice, crashOf, detailsStep, notRunningAdvice, setNameOf } from './not-running.ts';
 
 /** Neither a crash nor a pod without a node shows that the data is gone, so the advice is conditional. */

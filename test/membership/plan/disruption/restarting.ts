@@ -1,6 +1,6 @@
 import { render } from '../../../../src/api/advice/message.ts';
 import { assess } from '../../../../src/membership/assess/assess.ts';
-import { explain } from '../../../../src/membership/diagnose/explain.ts';
+import { explain } from '../../../../src/membership/diagnose/advice/explain.ts';
 import type { SetFacts } from '../../../../src/membership/model/observation.ts';
 import type { PodStorage } from '../../../../src/membership/model/storage.ts';
 import { planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';

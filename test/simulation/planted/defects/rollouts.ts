@@ -233,7 +233,7 @@ const vetoDefects = [
     replace: 'false',
   }),
   defect('advises deleting hung pods without a PVC', 'they hold the only copies of the log', '58h', {
-    file: 'src/membership/diagnose/stop-verdict.ts',
+    file: 'src/membership/diagnose/pods/stop-verdict.ts',
     find: 'logHeldElsewhere(step, erased)',
     replace: 'false',
   }),

@@ -1,19 +1,19 @@
-import type { StoppingCommand } from '../../api/advice/command.ts';
-import { stoppingStep } from '../../api/advice/step.ts';
-import type { Step, StopVerdict, Wording } from '../../api/advice/step.ts';
-import type { ClusterAssessment } from '../assess/assess.ts';
-import { firstFailure } from '../model/check.ts';
-import type { PodStorage } from '../model/storage.ts';
-import { knownSets } from '../plan/disruption/budget/guard-context.ts';
-import type { RolloutStep } from '../plan/disruption/budget/outdated-pods.ts';
-import { replacementHold } from '../plan/disruption/restart/replacement.ts';
-import { asRollout } from '../plan/disruption/restart/restart.ts';
-import { dataChecks } from '../plan/disruption/rollout/data-checks.ts';
-import type { RolloutContext } from '../plan/disruption/rollout/pod-health.ts';
-import { logHeldElsewhere } from '../plan/disruption/rollout/stop-rule.ts';
-import { presumedStorage } from '../views/presumed-storage.ts';
-import { ordinalIn } from '../views/responses.ts';
-import { pvcsOf } from '../views/volumes.ts';
+import type { StoppingCommand } from '../../../api/advice/command.ts';
+import { stoppingStep } from '../../../api/advice/step.ts';
+import type { Step, StopVerdict, Wording } from '../../../api/advice/step.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import { firstFailure } from '../../model/check.ts';
+import type { PodStorage } from '../../model/storage.ts';
+import { knownSets } from '../../plan/disruption/budget/guard-context.ts';
+import type { RolloutStep } from '../../plan/disruption/budget/outdated-pods.ts';
+import { replacementHold } from '../../plan/disruption/restart/replacement.ts';
+import { asRollout } from '../../plan/disruption/restart/restart.ts';
+import { dataChecks } from '../../plan/disruption/rollout/data-checks.ts';
+import type { RolloutContext } from '../../plan/disruption/rollout/pod-health.ts';
+import { logHeldElsewhere } from '../../plan/disruption/rollout/stop-rule.ts';
+import { presumedStorage } from '../../views/presumed-storage.ts';
+import { ordinalIn } from '../../views/responses.ts';
+import { pvcsOf } from '../../views/volumes.ts';
 
 interface Deletion {
   readonly pods?: readonly string[];

@@ -1,16 +1,16 @@
-import type { Message, MessagePart } from '../../api/advice/message.ts';
-import { text } from '../../api/advice/text.ts';
-import type { Text } from '../../api/advice/text.ts';
-import type { ClusterAssessment } from '../assess/assess.ts';
-import type { Symptom, SymptomPart } from '../model/explanation.ts';
-import { dataAdvice } from './advice/data.ts';
-import { guardAdvice } from './advice/guard.ts';
-import { loginAdvice } from './advice/login.ts';
-import { memberSymptomAdvice } from './advice/members.ts';
-import { problemAdvice } from './advice/problems.ts';
-import { removalAdvice } from './advice/removal.ts';
-import { scalingAdvice } from './advice/scaling.ts';
-import type { AdviceTable } from './advice/table.ts';
+import type { Message, MessagePart } from '../../../api/advice/message.ts';
+import { text } from '../../../api/advice/text.ts';
+import type { Text } from '../../../api/advice/text.ts';
+import type { ClusterAssessment } from '../../assess/assess.ts';
+import type { Symptom, SymptomPart } from '../../model/explanation.ts';
+import { dataAdvice } from './data.ts';
+import { guardAdvice } from './guard.ts';
+import { loginAdvice } from './login.ts';
+import { memberSymptomAdvice } from './members.ts';
+import { problemAdvice } from './problems.ts';
+import { removalAdvice } from './removal.ts';
+import { scalingAdvice } from './scaling.ts';
+import type { AdviceTable } from './table.ts';
 
 /** A message that may still have symptoms in it. */
 export type Draft = Text<SymptomPart | MessagePart>;
