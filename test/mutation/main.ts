@@ -15,7 +15,7 @@ const sources = [
   'src/membership/assess/seeds.ts',
   'src/membership/views/presumed-storage.ts',
 ];
-const tests = ['test/membership/plan/disruption/**/*.test.ts', 'test/membership/diagnose/stop-verdict.test.ts'];
+const tests = ['test/membership/plan/disruption/**/*.test.ts', 'test/membership/diagnose/*-verdict.test.ts'];
 
 interface Mutant {
   readonly description: string;

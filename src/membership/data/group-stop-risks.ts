@@ -28,7 +28,13 @@ function directoryRisks(held: readonly ReplicaGroup[], { id, noun }: Holder): re
   const scarce = held.filter(({ copies }) => copies !== undefined && copies.filter((each) => each !== id).length < 2);
   const risk = (groups: readonly ReplicaGroup[], text: string, isLasting: boolean) =>
     groups.length > 0
-      ? [{ of: riskTo('directory', groups), message: `${text}: ${someOf(groups.map(({ name }) => name))}.`, isLasting }]
+      ? [
+          {
+            of: riskTo(isLasting ? 'directory' : 'copies', groups),
+            message: `${text}: ${someOf(groups.map(({ name }) => name))}.`,
+            isLasting,
+          },
+        ]
       : [];
   return [
     ...risk(exposed, `An empty pod may not get back all of these ${noun}s, or their consumers`, true),
@@ -49,7 +55,7 @@ function unlistedRisks(
   if (!isVolatile) return [];
   const holdings = holdingsOf(id, facts);
   if (holdings.kind !== 'known' || holdings.hidden.length > 0)
-    return [{ of: ['unlisted groups'], message, isLasting: placement.kind === 'known' }];
+    return [{ of: ['unlisted groups', placement.kind], message, isLasting: placement.kind === 'known' }];
   if (holdings.groups.length === 0) return [];
   const consumers = `Pod ${pod} cannot list its consumers, and may hold the only copy of one.`;
   return [{ of: ['unlisted consumers'], message: consumers, isLasting: true, onlyIfOnceLive: true }];

@@ -15,8 +15,7 @@ export function presumedStorage(pod: PodFacts, set: SetFacts, facts: Facts): Pod
   if (set.deletesClaims === true && !desiredPodsOf(set).includes(pod.name))
     return { kind: 'deleting', cause: 'its StatefulSet has whenScaled: Delete' };
   if (pod.hasEmptyDir === true) return { kind: 'unknown', cause: 'its data directory may be on an emptyDir' };
-  if (set.revision !== undefined && pod.revision !== set.revision)
-    return { kind: 'unknown', cause: 'the new template may keep it in another place' };
+  if (pod.revision !== set.revision) return { kind: 'unknown', cause: 'the new template may keep it in another place' };
   const unread = watched ? undefined : pvcs.find((name) => typeof facts.pvcs?.get(name) !== 'object');
   return unread === undefined
     ? { kind: 'kept' }

@@ -90,6 +90,12 @@ describe('beside a quorum, deleting a pod', () => {
   test('loses nothing of a log, whatever its storage', () =>
     expect(verdictOn(pod({ hasEmptyDir: true })(store()))).toBe('loses nothing'));
 
+  test('loses nothing if it is scaled away and keeps its PVC', () =>
+    expect(verdictOn(store('files').set('arc', { replicas: 2 }).pod('arc-2'))).toBe('loses nothing'));
+
+  test('goes by its own StatefulSet', () =>
+    expect(verdictOn(store('files').set('read', { replicas: 1, claims: [] }))).toBe('loses nothing'));
+
   test('loses nothing if it is gone', () =>
     expect(verdictOn(store('files').pod('arc-2', 'absent'))).toBe('loses nothing'));
 
@@ -117,6 +123,12 @@ describe('deleting a PVC', () => {
   test('needs a verified quorum, even if its pod is gone', () => {
     expect(verdictOn(store().pod('arc-2', 'absent'), { pvcs })).toBe('loses nothing');
     expect(verdictOn(store().leader(undefined).pod('arc-2', 'absent'), { pvcs })).toBe('left out');
+  });
+
+  test('needs a leader that has committed its configuration', () => {
+    const assessed = assess(store().pod('arc-2', 'absent').context());
+    const context = { ...assessed.context, state: { ...assessed.context.state, committed: undefined } };
+    expect(stopVerdict({ pvcs }, { ...assessed, context })).toBeUndefined();
   });
 
   test('needs a quorum that does not depend on its pod', () =>

@@ -94,7 +94,7 @@ function adviseScaleBack(guarded: GuardContext): Sentence {
     const replicas = desiredPodsOf(set).findLastIndex((pod) => !isStuck(pod)) + 1;
     return replicas < set.replicas ? { statefulSet: set.name, replicas } : [];
   });
-  return sizes.length > 0 && symptom({ kind: 'SizeNeeded', need: 'NonMembersLeave', sizes });
+  return symptom({ kind: 'SizeNeeded', need: 'NonMembersLeave', sizes });
 }
 
 /** A lifted guard leaves no budget at all. While a pod is failing, that is worse than the budget of a chart. */

@@ -63,7 +63,7 @@ export function onlyCopiesOn({ pod }: RolloutStep, rolling: RolloutContext): rea
       key: JSON.stringify([pod.uid, risk.of]),
       message: [volatile ?? [], risk.message].flat().join(' '),
     }))
-    .filter(({ key, isLasting }) => !isLasting || acceptedLosses.every((loss) => loss.key !== key));
+    .filter(({ key }) => acceptedLosses.every((loss) => loss.key !== key));
 }
 
 /** Undefined unless the pod returns with an empty data directory. */

@@ -1,0 +1,71 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { withoutPvc } from '../../storage.ts';
+import { after, all, evictionIn, guarded, rolling, updated } from './guarded.ts';
+import type { Guarded } from './guarded.ts';
+
+function findingOf({ world }: Guarded) {
+  return world.status.findings?.find(({ source }) => source === 'DisruptionGuard');
+}
+
+const kindsOf = (guard: Guarded) => findingOf(guard)?.steps?.map(({ kind }) => kind);
+const detailsOf = (guard: Guarded) => findingOf(guard)?.state.filter(({ isDetail }) => isDetail);
+
+test('a guard that allows evictions has no finding', () => expect(findingOf(guarded())).toBeUndefined());
+
+test('the command without the plugin is not stored', () =>
+  expect(kindsOf(guarded(2))).toEqual(['AddVoters', 'LiftGuard']));
+
+test('the budget is a detail only beside a waiting rollout, even after a step', () => {
+  const guard = after((world) => world.pod('arc-2', updated(2)).hangs('arc-2'));
+  guard.settle();
+  expect(kindsOf(guard)).toEqual(['FixPodOrTemplate']);
+  expect(detailsOf(guard)).toEqual([{ text: expect.stringMatching(/^PodDisruptionBudget /), isDetail: true }]);
+  expect(detailsOf(guarded(2))).toEqual([]);
+});
+
+test.each([
+  [{ kind: 'kept' } as const, 'MayLoseQuorum'],
+  [withoutPvc, 'MayLoseData'],
+])('with storage %j, a bypass has the risk %s', (storage, risk) => {
+  const guard = after((world) => world.hangs(...all).storage.set('arc-1', storage));
+  evictionIn(guard);
+  expect(findingOf(guard)?.steps?.at(-1)).toMatchObject({ kind: 'BypassGuard', risk });
+});
+
+test('with OnDelete, what holds the next pod follows the restart', () => {
+  const guard = rolling(3, { strategy: 'OnDelete' });
+  guard.world.storage.set('arc-2', undefined);
+  guard.settle();
+  expect(guard.condition).toContain('--outdated`. Checking the storage of pod arc-2.');
+});
+
+test('a restarted operator keeps the finding of the guard until it has read the budgets', () => {
+  const guard = guarded(2);
+  const before = findingOf(guard);
+  guard.world.hangs('arc-1');
+  guard.settle();
+  guard.world.status = {
+    ...guard.world.status,
+    findings: [{ source: 'Member', cause: 'Old', state: [] }, ...(before ? [before] : [])],
+  };
+  guard.world.facts({ budgets: undefined }).reconcile();
+  expect(findingOf(guard)).toEqual(before);
+  expect(guard.world.status.findings?.map(({ cause }) => cause)).not.toContain('Old');
+});
+
+describe('while suspended', () => {
+  test.each([true, false])('resuming is the first step, with rollouts: %s', (rollouts) => {
+    const guard = guarded(3, { rollouts });
+    guard.world.spec({ suspend: true });
+    guard.settle();
+    expect(kindsOf(guard)).toEqual(['Resume', 'LiftGuard']);
+  });
+
+  test('an unreadable budget is not repaired by resuming', () => {
+    const guard = guarded();
+    guard.world.spec({ suspend: true }).facts({ budgets: { kind: 'unavailable', message: 'No permission.' } });
+    guard.world.reconcile();
+    expect(kindsOf(guard)).toEqual(['LiftGuard']);
+  });
+});
