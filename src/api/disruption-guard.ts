@@ -1,6 +1,4 @@
 /** Names that the disruption guard uses on Kubernetes objects. The admission policy and the docs depend on them. */
-import { manualManager } from './manual-change.ts';
-import { sh } from './shell.ts';
 
 /** The label on the operator's PodDisruptionBudgets, and the RaftCluster annotation that lifts the guard. */
 export const disruptionGuardKey = 'raftcluster.dev/disruption-guard';
@@ -42,22 +40,3 @@ export function uncheckedRisk({
 export function budgetNameOf(raftCluster: string): string {
   return `raftcluster-${raftCluster}`;
 }
-
-/** Evicts one pod. kubectl has no command for that, and `kubectl delete` ignores budgets. */
-export function evictCommand(pod: string, namespace: string): string {
-  const eviction = JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: pod } });
-  return sh`echo ${eviction} | kubectl create --raw /api/v1/namespaces/${namespace}/pods/${pod}/eviction -f -`;
-}
-
-/** Lifts the disruption guard of one RaftCluster. Works whether or not the operator is running. */
-export function liftCommand(raftCluster: string, namespace: string): string {
-  return (
-    sh`kubectl -n ${namespace} annotate raft ${raftCluster} --overwrite --field-manager=${manualManager} ${disruptionGuardKey}=${liftedValue} && ` +
-    sh`kubectl -n ${namespace} delete pdb ${budgetNameOf(raftCluster)} --ignore-not-found`
-  );
-}
-
-/** The same for every RaftCluster. */
-export const liftAllCommand =
-  sh`kubectl annotate raft --all -A --overwrite --field-manager=${manualManager} ${disruptionGuardKey}=${liftedValue} && ` +
-  sh`kubectl delete pdb -A -l ${disruptionGuardKey}`;

@@ -2,13 +2,13 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 
 import { allowDeletionKey } from '../../src/api/deletion-guard.ts';
-import { liftCommand } from '../../src/api/disruption-guard.ts';
 import type { Manifest } from '../testbed/kube-object.ts';
 import { everything, ListedObjects } from './guard/listed-objects.ts';
 import type { Listing } from './guard/listed-objects.ts';
 import { scale } from './guard/requests.ts';
 import { arrangeRetention, expectDecision, retentionRows, setDelete } from './guard/retention-rows.ts';
 import { runScript } from './harness/follow-page.ts';
+import { liftCommand } from './harness/lift-commands.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries. */
 const startTimeout = 1_500_000;

@@ -2,9 +2,10 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 
 import { statefulSetController } from '../../scripts/guard/rollout-policy.ts';
-import { disruptionGuardKey, liftAllCommand, liftCommand, rolloutPolicyName } from '../../src/api/disruption-guard.ts';
+import { disruptionGuardKey, rolloutPolicyName } from '../../src/api/disruption-guard.ts';
 import { HeldPods } from './guard/held-pods.ts';
 import type { Hold } from './guard/held-pods.ts';
+import { liftAllCommand, liftCommand } from './harness/lift-commands.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries. */
 const startTimeout = 1_500_000;

@@ -2,12 +2,12 @@ import { resolve } from 'node:path';
 
 import { expect } from '@jest/globals';
 
-import { liftCommand } from '../../../src/api/disruption-guard.ts';
 import { manualManager } from '../../../src/api/manual-change.ts';
 import { sh } from '../../../src/api/shell.ts';
 import { raftClustersServed } from '../harness/served.ts';
 import { fluxApply } from './flux.ts';
 import type { User } from './user.ts';
+import { liftCommand } from '../harness/lift-commands.ts';
 
 const manifestOf = ({ namespace }: User, spec: object = {}) => ({
   apiVersion: 'raftcluster.dev/v1alpha1',

@@ -58,7 +58,7 @@ export function stopVerdict(deletion: Deletion, cluster: ClusterAssessment): Sto
   const known = judge((step) => erasedIfUnknown(storageOf(step)));
   const losses = steps.flatMap((step) => firstFailure(dataChecks, step, known)?.risk ?? []);
   const loss = losses.length > 0 ? `That may lose data. ${losses.join(' ')}` : undefined;
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion, typescript/no-unsafe-class-instance-assignment -- the brand exists for the compiler only
   return { loss } as StopVerdict;
 }
 
@@ -105,6 +105,6 @@ export function replacementVerdict(
   losses: readonly string[],
 ): StopVerdict | undefined {
   if (replacementHold(step, rolling)) return undefined;
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the brand exists for the compiler only
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion, typescript/no-unsafe-class-instance-assignment -- the brand exists for the compiler only
   return { loss: losses.length > 0 ? losses.join(' ') : undefined } as StopVerdict;
 }
