@@ -130,9 +130,9 @@ function hasFailed(container: k8s.ContainerStatus): boolean {
 
 /** ` (Unschedulable): 0/3 nodes are available.` */
 function reasonIn(state: Pick<k8s.PodCondition, 'reason' | 'message'> | undefined, source: string): Message {
-  const [reason, message] = [textAt(state, 'reason'), textAt(state, 'message')];
+  const [reason, said] = [textAt(state, 'reason'), textAt(state, 'message')];
   // The scheduler appends an account of every node that preemption would not free.
-  const words = message?.replace(/,? *preemption: .*/s, '').replace(/[.\s]+$/, '');
+  const words = said?.replace(/,? *preemption: .*/s, '').replace(/[.\s]+$/, '');
   const named = reason ? text` (${evidence(source, reason)})` : '';
   return text`${named}${words ? text`: ${evidence(source, words.slice(0, 400))}` : ''}.`;
 }

@@ -119,13 +119,15 @@ export class Scaler {
  * Whether the scale-down guard or the deletion guard has judged the request. Their validations deny with the reason Forbidden,
  * and a policy that cannot be evaluated denies with Invalid. The API server gives the policy's name only in its own text.
  */
-function isGuardVerdict({ code, message }: KubeError): boolean {
-  return code === 'forbidden' && guardPolicies.has(/ValidatingAdmissionPolicy '([^']+)'/.exec(message)?.[1]);
+function isGuardVerdict(error: KubeError): boolean {
+  return (
+    error.code === 'forbidden' && guardPolicies.has(/ValidatingAdmissionPolicy '([^']+)'/.exec(error.message)?.[1])
+  );
 }
 
 /** A policy's denial explains itself. Only the API server's text tells a missing permission from one. */
-function explainRefusal({ message }: KubeError): Explanation {
-  const denial = evidence('the API server', message);
-  if (!/cannot (get|update) resource/.test(message)) return text`${denial}`;
+function explainRefusal(error: KubeError): Explanation {
+  const denial = evidence('the API server', error.message);
+  if (!/cannot (get|update) resource/.test(error.message)) return text`${denial}`;
   return text`The operator lacks permission for planned scaling: ${symptom({ kind: 'ScalingForbidden' })} (${denial}).`;
 }

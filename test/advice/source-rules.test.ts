@@ -1,0 +1,70 @@
+import { globSync, readFileSync } from 'node:fs';
+
+import { expect, test } from '@jest/globals';
+
+import { violationsIn } from './source-rules.ts';
+import type { Violation } from './source-rules.ts';
+
+const exceptions = [
+  // etcd gives this cause only in its own words.
+  'src/cli/report/access-advice.ts reads a message',
+  // It only decides whether a quotation needs a full stop.
+  'src/cli/report/pod-causes.ts reads a message',
+  // Only a type: the NATS driver names a stream's step as data, because it alone knows the account and the server.
+  'src/membership/model/user-command.ts advises below diagnose',
+  // Static text, for a cluster without any RaftCluster.
+  'src/page/list-page.ts spells a command',
+];
+
+test('only the builders make commands, and no code reads our own sentences', () => {
+  const files = globSync(['src/**/*.ts', 'scripts/guard/*.ts']);
+  const found = files.flatMap((path) =>
+    violationsIn(path, readFileSync(path, 'utf8')).map(({ rule, line, code }) => ({
+      what: `${path} ${rule}`,
+      line,
+      code,
+    })),
+  );
+  expect(files.length).toBeGreaterThan(200);
+  expect(found.filter(({ what }) => !exceptions.includes(what))).toEqual([]);
+  expect(found.map(({ what }) => what).toSorted()).toEqual(exceptions);
+});
+
+const plugin = 'src/cli/report/x.ts';
+const builder = 'src/api/advice/commands/x.ts';
+
+test.each<[Violation['rule'], string, string]>([
+  ['quotes for a shell', plugin, "import { sh } from '../../api/shell.ts';"],
+  ['quotes for a shell', 'src/api/x.ts', "export { sh } from './shell.ts';"],
+  ['spells a command', plugin, "'Run `kubectl delete pod a`.'"],
+  ['spells a command', plugin, '`kubectl ${verb} pod a`'],
+  ['spells a command', 'scripts/guard/x.ts', "'kubectl -n a get pods'"],
+  ['spells a command', 'src/stores/etcd/x.ts', '`etcdctl member remove ${id}`'],
+  ['spells a command', plugin, '`Then kubectl raft status sts/${name} shows it.`'],
+  ['spells a command', plugin, "'helm upgrade'"],
+  ['spells a command', plugin, "'nats stream edit'"],
+  ['spells a command', plugin, "'vault operator unseal'"],
+  ['advises below diagnose', 'src/membership/plan/step/x.ts', "import { step } from '../../../api/advice/step.ts';"],
+  ['advises below diagnose', 'src/membership/views/x.ts', "import { render } from '../../api/advice/message.ts';"],
+  ['advises below diagnose', 'src/stores/etcd/x.ts', "import type { Command } from '../../api/advice/command.ts';"],
+  ['reads a message', plugin, "message.includes('a')"],
+  ['reads a message', plugin, "row?.message?.trim().startsWith('a')"],
+  ['reads a message', plugin, "(row.message ?? '').split('. ')"],
+  ['reads a message', plugin, "render(state).replace(/a/, '')"],
+  ['reads a message', plugin, '/a/.test(condition.message)'],
+  ['reads a message', plugin, 'fault.includes(message)'],
+  ['reads a message', plugin, "summary === 'All is well.'"],
+])('finds that it %s, in %s: %s', (rule, path, source) =>
+  expect(violationsIn(path, source).map((violation) => violation.rule)).toEqual([rule]),
+);
+
+test.each([
+  [builder, "import { sh } from '../../shell.ts'; sh`etcdctl member remove ${id}`"],
+  [plugin, "// kubectl delete pod a\n'Restart it with kubectl or Helm.'"],
+  ['src/membership/plan/x.ts', "import { text } from '../../api/advice/text.ts';"],
+  ['src/membership/diagnose/x.ts', "import { step } from '../../api/advice/step.ts';"],
+  [plugin, "'So kubectl scale can delete it.'"],
+  [plugin, '/cannot get resource/.test(error.message)'],
+  ['src/api/x.ts', "field.meta({ description: 'kubectl raft status shows it.' })"],
+  [plugin, "pods.includes(pod) && message === ''"],
+])('allows in %s: %s', (path, source) => expect(violationsIn(path, source)).toEqual([]));
