@@ -9,5 +9,5 @@ export function deletesPvcs(set: 'object' | 'oldObject', event: 'whenScaled' | '
 export const retentionAdvice = [
   "' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +",
   "'To keep them, first run ' +",
-  `'${suggestion('RetainPvcs', { statefulSet: 'oldObject.metadata.name' })}.'`,
+  `'${suggestion('RetainPvcs', { statefulSet: 'oldObject.metadata.name' })}. If your chart sets it, change it there too.'`,
 ].join('\n');

@@ -302,7 +302,7 @@ spec:
           'the remaining pods may not be a quorum with all data.') +
         ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
         'To keep them, first run ' +
-        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' +
+        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`. If your chart sets it, change it there too.' +
         ' If you no longer need the data, first run `kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"spec":{"deletionGuard":null}}\'`.'
       reason: Forbidden
 ---

@@ -203,7 +203,7 @@ spec:
       expression: |-
         variables.deletesPvcs ? ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
         'To keep them, first run ' +
-        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' :
+        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`. If your chart sets it, change it there too.' :
         variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +
           '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
           ', which stops removals and allows 0 replicas. Data that is not on a PVC is lost.' +
@@ -456,7 +456,7 @@ spec:
       expression: |-
         variables.deletesPvcs ? ' With persistentVolumeClaimRetentionPolicy.whenScaled: Delete, a scale-down deletes the PVCs of the dropped pods. ' +
         'To keep them, first run ' +
-        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`.' :
+        '`kubectl patch statefulset ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual -p \'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}\'`. If your chart sets it, change it there too.' :
         variables.after > 0 ? '' : ' To hibernate the cluster, first run ' +
           '`kubectl patch raft ' + params.metadata.name + ' -n ' + request.namespace + ' --field-manager=raft-manual --type=merge -p \'{"metadata":{"annotations":{"raftcluster.dev/allow-hibernation":"true"}},"spec":{"suspend":true}}\'`' +
           ', which stops removals and allows 0 replicas. Data that is not on a PVC is lost.' +

@@ -13,7 +13,7 @@ import { decide } from '../../membership/decide.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
 import type { Member } from '../../membership/model/evidence.ts';
 import { podOfMember } from '../../membership/model/identity.ts';
-import { exceededReplicaLimit } from '../../membership/model/observation.ts';
+import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';

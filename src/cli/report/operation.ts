@@ -44,7 +44,7 @@ export function operationOf(cluster: StoredStatus): Operation {
 }
 
 /** What the condition `DisruptionGuarded` says, with its steps. */
-export function guardProblem({ reason, message }: Condition, cluster: StoredStatus): Message {
+function guardProblem({ reason, message }: Condition, cluster: StoredStatus): Message {
   const finding = findAmong(storedFindings(cluster), 'DisruptionGuard') ?? quoted('DisruptionGuard', reason, message);
   const { cause, subjects, noStep } = finding;
   const diagnosis: Diagnosed = { part: 'diagnosed', cause, subjects, noStep };

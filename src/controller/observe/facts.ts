@@ -3,7 +3,7 @@ import { membersOfInterest, podsOfInterest, setsOfInterest } from '../../members
 import type { Reading } from '../../membership/model/evidence.ts';
 import { asNamed } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';
-import { exceededReplicaLimit } from '../../membership/model/observation.ts';
+import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
 import type { ClusterFacts, Facts, OtherCluster, PodFacts } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';

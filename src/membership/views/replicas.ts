@@ -53,9 +53,14 @@ export function isUncheckedForLackOfCpu(id: string, { newest }: Pick<RaftState, 
 const longestGap = 3000;
 
 /** A member that receives but cannot send reports itself as current, although it counts towards no group's quorum. */
-function isUnheard(id: string, { leader }: RaftState): boolean {
+function isUnheard(id: string, raft: RaftState): boolean {
+  return silenceOf(id, raft) > longestGap;
+}
+
+/** For how many milliseconds the leader has not heard from the member, or 0 if it does not report that. */
+export function silenceOf(id: string, { leader }: RaftState): number {
   const record = leader?.view.records.get(id);
-  return record !== undefined && 'silentFor' in record && record.silentFor > longestGap;
+  return record !== undefined && 'silentFor' in record ? record.silentFor : 0;
 }
 
 /** Why the version of a pod that responded allows no removal. */

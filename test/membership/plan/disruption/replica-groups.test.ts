@@ -210,15 +210,17 @@ describe('the budget of a store with replica groups', () => {
   });
 
   test.each([
-    [57_000, true],
-    [56_999, false],
+    [60_000, 57_000, true],
+    [60_000, 56_999, false],
+    [1000, 3000, true],
+    [1000, 2999, false],
   ])(
-    'after an operator restart, decides on a revert for a pod of 60 s that was unheard for %d ms',
-    (silentFor, isReplaced) => {
+    'after an operator restart, decides on a revert for a pod of %d ms that was unheard for %d ms',
+    (age, silentFor, isReplaced) => {
       const guard = guarded(5, { rollouts: true }, natsCluster(5));
       const { world } = guard;
       world.storage.set('arc-4', withoutPvc);
-      const createdAt = world.now().wall - 30_000;
+      const createdAt = world.now().wall + 30_000 - age;
       stop(world, 'arc-4', { revision: 'bad', createdAt });
       const records = new Map([['arc-4', { silentFor, isPresumed: false }]]);
       listing(world.responds('arc-0', { replicas: current, records }), [copiedOn(0, 1)], { silent: [4] });

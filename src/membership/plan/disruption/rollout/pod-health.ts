@@ -10,6 +10,7 @@ import type { Memory } from '../../../state/memory.ts';
 import { quorumOf } from '../../../views/quorum.ts';
 import { buildRaftState } from '../../../views/raft-state.ts';
 import type { RaftState } from '../../../views/raft-state.ts';
+import { silenceOf } from '../../../views/replicas.ts';
 import { isDown, isReady, isStopped, knownSets, runningPod } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
 
@@ -113,12 +114,13 @@ export function wasNeverLive(pod: PodFacts, rolling: RolloutContext): boolean {
 const creationMargin = 3000;
 
 /** Unlike the timers, the leader's record survives a restart of the operator. */
-function isUnheardSinceCreation(pod: PodFacts, { verifiedCluster, context }: RolloutContext): boolean {
-  if (!verifiedCluster?.leader || pod.createdAt === undefined) return false;
-  const member = memberOfPod(pod.name, verifiedCluster.configuration, context.settings);
-  const record = member && verifiedCluster.leader.view.records.get(member.id);
-  if (!member || verifiedCluster.live.has(member.id) || !record || !('silentFor' in record)) return false;
-  return record.silentFor + creationMargin >= context.now.wall - pod.createdAt;
+function isUnheardSinceCreation({ name, createdAt = -Infinity }: PodFacts, rolling: RolloutContext): boolean {
+  const { verifiedCluster, context } = rolling;
+  const member = verifiedCluster && memberOfPod(name, verifiedCluster.configuration, context.settings);
+  if (!member) return false;
+  const age = context.now.wall - createdAt;
+  // A short silence is normal for a live member, however young its pod is.
+  return silenceOf(member.id, verifiedCluster) >= Math.max(age - creationMargin, creationMargin);
 }
 
 /** What is wrong with a pod that is not healthy. */

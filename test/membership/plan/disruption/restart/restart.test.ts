@@ -141,6 +141,12 @@ describe('a running pod is evicted as broken', () => {
     expect(outcome(world.hangs(...pods), { unreached })).toContain(expected);
   });
 
+  test('but not a pod that hangs on an outdated template during an election', () => {
+    const world = store(3, { strategy: 'OnDelete' }).pod('arc-1', { revision: 'bad' }).hangs('arc-1');
+    const restart = { scope: ['arc-1'], unreached: new Map([['arc-1', 'Nothing listens.']]) };
+    expect(outcome(world.leader(undefined), restart)).toContain('Pod arc-1 is Ready, but its state is unknown.');
+  });
+
   test('but not in favour of a stray cluster, while the real one is out of reach', () => {
     const world = store().notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2');
     expect(outcome(world)).toMatch(/^waiting: .*No quorum is verified/);
