@@ -32,7 +32,7 @@ export function sampleOf(subject: Subject): Sample {
 }
 
 /** The output of the plugin in a standard terminal. */
-export async function screenOf({ cluster, twin }: Subject, command: string): Promise<Screen> {
+async function screenOf({ cluster, twin }: Subject, command: string): Promise<Screen> {
   const environment = { ...cluster.environment, COLUMNS: String(TERMINAL.columns) };
   const { stdout, code } = await shell(`kubectl raft ${command} -n ${twin.namespace} 2>&1`, environment);
   return { text: stdout, code };

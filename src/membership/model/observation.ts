@@ -111,7 +111,7 @@ export interface ClusterFacts {
   readonly status: RaftClusterStatus;
 }
 
-interface InvalidSettings {
+export interface InvalidSettings {
   /** Names the field and the remedy. */
   readonly invalid: string;
 }
