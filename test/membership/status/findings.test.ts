@@ -40,6 +40,9 @@ test('a finding without subjects or steps is read back with its cause, and why i
     { source: 'Member', cause: 'PodNotRunning', subjects: [], state: 'Down.', steps: [], noStep: 'None is safe.' },
   ]));
 
+test('only words are stored as a state', () =>
+  expect(readBack({ ...finding(''), state: text`${diagnosed('PodNotRunning')}Down.` })).toEqual([finding('Down.')]));
+
 test('a step does not store its namespace', () =>
   expect(storedFindings([finding(text`${describing('arc-1')}`)]).findings?.[0]?.steps).toEqual([
     { kind: 'DescribePod', risk: 'Reads', lead: 'Check', pods: ['arc-1'] },
