@@ -5,6 +5,7 @@ import { newMemory } from '../../src/membership/state/memory.ts';
 import { memberTargets } from '../../src/membership/state/target.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
+import { explained } from './explained.ts';
 import { verifiedBy } from './proof.ts';
 
 /** Milliseconds until `arc-4` is to be removed, with a reconcile at each `requeueAt`. Infinity after an hour. */
@@ -181,7 +182,9 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       const world = outlived().scale('arc', 5).responds('arc-4', { kind: 'notClustered', message: 'empty' });
       const context = world.context();
       const refusals = memberTargets(context).flatMap((target) => notOutlived(target, context) ?? []);
-      expect(refusals).toMatchObject([{ message: expect.stringContaining('scale its pod away and run') }]);
+      expect(refusals.map(({ message }) => explained(message, world))).toEqual([
+        expect.stringContaining('scale its pod away and run'),
+      ]);
     });
 
     test('is recognised although spec.decommission changed between two reports', () => {

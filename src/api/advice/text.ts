@@ -31,16 +31,25 @@ export function text<const Values extends readonly Value<{ readonly part: string
   ...values: Values
 ): Text<PartOf<Values[number]> & object> {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
-  return fromParts(fixed.flatMap((words, index) => [words, ...partsOf(values[index] ?? '')])) as never;
+  const parts: (string | object)[] = [];
+  for (const [index, words] of fixed.entries()) {
+    append(parts, words);
+    append(parts, values[index] ?? '');
+  }
+  return textOf(parts) as never;
 }
 
 /** Joins those that are present with a space. */
 export function sentences<const Values extends readonly (Value<{ readonly part: string }> | false | undefined)[]>(
   ...values: Values
 ): Text<PartOf<Values[number]> & object> {
-  const present = values.filter((value) => value !== undefined && value !== false && value !== '');
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
-  return fromParts(present.flatMap((value, index) => [index > 0 ? ' ' : '', ...partsOf(value || '')])) as never;
+  const parts: (string | object)[] = [];
+  for (const value of values) {
+    if (value === undefined || value === false || value === '') continue;
+    if (parts.length > 0) append(parts, ' ');
+    append(parts, value);
+  }
+  return textOf(parts) as never;
 }
 
 export function partsOf<Part extends object>(value: Value<Part>): readonly (string | Part)[] {
@@ -48,15 +57,27 @@ export function partsOf<Part extends object>(value: Value<Part>): readonly (stri
   return 'parts' in value ? value.parts : [value];
 }
 
-/** Adjacent strings are merged, so that equal text has equal parts. */
 export function fromParts<Part extends object>(given: readonly (string | Part)[]): Text<Part> {
   const parts: (string | Part)[] = [];
-  for (const part of given) {
-    const last = parts.at(-1);
-    if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
-    else if (part !== '') parts.push(part);
+  for (const part of given) append(parts, part);
+  return textOf(parts);
+}
+
+/** Adjacent strings are merged, so that equal text has equal parts. */
+function append<Part extends object>(parts: (string | Part)[], value: Value<Part>): void {
+  if (typeof value === 'object') {
+    if ('parts' in value) for (const part of partsOf<Part>(value)) append(parts, part);
+    else parts.push(value);
+    return;
   }
-  return parts.every((part) => typeof part === 'string') ? parts.join('') : { parts };
+  const last = parts.at(-1);
+  if (typeof last === 'string') parts[parts.length - 1] = last + value;
+  else if (value !== '') parts.push(String(value));
+}
+
+function textOf<Part extends object>(parts: readonly (string | Part)[]): Text<Part> {
+  const [first = ''] = parts;
+  return parts.length <= 1 && typeof first === 'string' ? first : { parts };
 }
 
 export function evidence(source: string, words: string): Evidence {

@@ -19,8 +19,8 @@ export function rejoiningOf(
   const pod = podName(name, ordinal);
   const removal = lastRemovalIn(pod, facts);
   if (!removal) return { set, ordinal, cause: 'Unverified' };
-  const isEmptied = removal.lostDisk || ageOf(pvcsOf(set, pod), removal, facts) === 'newer';
-  return { set, ordinal, cause: isEmptied ? 'Joining' : 'OldData' };
+  const [lostDisk, age] = [removal.lostDisk === true, ageOf(pvcsOf(set, pod), removal, facts)];
+  return { set, ordinal, cause: lostDisk || age === 'newer' ? 'Joining' : 'OldData', removal: { lostDisk, age } };
 }
 
 type TemplateInputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;

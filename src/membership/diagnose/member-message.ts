@@ -13,12 +13,10 @@ export function memberMessage(assessment: Assessment, cluster: ClusterAssessment
   // Keep the `Settling` message constant, so that events count it as a repeat. `removableAt` has the time.
   const message = reason === 'Settling' ? refusal.message : describeVerdict(assessment);
   const why = verdict === 'Keep' ? whyNotLive({ ...target, suffrage }, cluster.context) : undefined;
+  const advice = memberAdvice(assessment, cluster);
+  if (why === undefined && advice === undefined) return message;
   const isInRange = (reason === 'InRange' || reason === 'MayHaveLostDisk') && target.decommission !== 'open';
-  return sentences(
-    isInRange ? asDetail(message) : message,
-    why && asDetail(text`The member ${why}.`),
-    memberAdvice(assessment, cluster),
-  );
+  return sentences(isInRange ? asDetail(message) : message, why && asDetail(text`The member ${why}.`), advice);
 }
 
 /** The table of members shows that a pod is desired, and that it is down. */

@@ -20,6 +20,8 @@ export interface Rejoining {
   readonly ordinal: number;
   /** `OldData`: the pod is on the data of a member that the operator removed. `Unverified`: the operator removed none. */
   readonly cause: 'OldData' | 'Joining' | 'Unverified';
+  /** The operator's last removal of a member of this pod, and how the pod's PVCs compare with it. */
+  readonly removal?: { readonly lostDisk: boolean; readonly age: 'older' | 'newer' | 'unreadable' | 'unread' };
 }
 
 /** With an empty volume the pod would start a second cluster, or with `peers`, be refused for not listing exactly those. */

@@ -9,10 +9,13 @@ import type { ConditionReport } from '../model/records.ts';
 import type { Context } from '../state/context.ts';
 
 export function renderConditions({ conditions }: Diagnosis, { facts, now }: Context): Condition[] {
-  return [...conditions].flatMap(([type, reported]) => {
-    const before = facts.cluster.status.conditions?.find((known) => known.type === type);
-    return withTransitionTime(before, stateOf(type, reported, facts), formatTime(now.wall)) ?? [];
-  });
+  const time = formatTime(now.wall);
+  return [...conditions]
+    .map(([type, reported]) => {
+      const before = facts.cluster.status.conditions?.find((known) => known.type === type);
+      return withTransitionTime(before, stateOf(type, reported, facts), time);
+    })
+    .filter((condition) => condition !== undefined);
 }
 
 /** `conditions` with one type set to `finding`, or removed if that is undefined. */

@@ -15,18 +15,21 @@ export function withoutExternal(
   facts: Pick<Facts, 'sets'>,
   settings: Settings,
 ): readonly Reading[] {
-  const isUndesired = ({ name }: Member): boolean => {
+  const names = new Set<string>();
+  for (const { result } of readings)
+    if (result.kind === 'view') for (const { name } of result.view.configuration) names.add(name);
+  const undesired = [...names].filter((name) => {
     const podOrdinal = podOrdinalOf(name, settings);
     return podOrdinal !== undefined && !isDesired(podOrdinal, facts);
-  };
-  if (!readings.some(({ result }) => result.kind === 'view' && result.view.configuration.some(isUndesired)))
-    return readings;
+  });
+  if (undesired.length === 0) return readings;
   return readings.map((reading) => {
     const { result } = reading;
     if (result.kind !== 'view') return reading;
     const zones = localZones(result.view, facts, settings);
     const external = result.view.configuration.filter(
-      (member) => isUndesired(member) && isOutside(zones, member, settings) && !respondsHere(member.id, readings),
+      (member) =>
+        undesired.includes(member.name) && isOutside(zones, member, settings) && !respondsHere(member.id, readings),
     );
     if (external.length === 0) return reading;
     const configuration = result.view.configuration.map((member) =>

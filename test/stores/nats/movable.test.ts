@@ -69,7 +69,7 @@ describe('a stream', () => {
 
   test('is not moved while any replica still has interest retention', async () =>
     expect((await groupOf(withSetting('retention', 'interest', 'nats-2')))?.immovable).toMatchObject({
-      command: { text: 'nats stream edit --retention=limits --force R3', user: 'a user of account APP' },
+      command: { command: { kind: 'SetLimitsRetention', values: ['R3'] }, user: 'a user of account APP' },
       losesData: true,
     }));
 

@@ -15,7 +15,7 @@ export type Sentence = Form | readonly Form[] | false | undefined;
 
 /** Leaves out what does not fit in a condition, because half a command is worse than none. The first sentence always stays. */
 export function fitted(all: readonly Sentence[], cluster: ClusterAssessment): Message {
-  const [first = [], ...rest] = all
+  const [first, ...rest] = all
     .flatMap((sentence) => (sentence ? [[sentence].flat()] : []))
     .map((forms) => forms.map((form) => explain(text`${form}`, cluster)));
   return rest.reduce<Message>(
@@ -24,6 +24,6 @@ export function fitted(all: readonly Sentence[], cluster: ClusterAssessment): Me
         message,
         forms.find((form) => withPaths(render(message) + render(form)).length < limits.text),
       ),
-    sentences(first[0]),
+    sentences(first?.[0]),
   );
 }

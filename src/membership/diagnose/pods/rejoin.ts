@@ -6,12 +6,11 @@ import { allowDeletionKey } from '../../../api/deletion-guard.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
 import { memberNameOf, templateSymptom, unknownStartup } from '../../assess/rejoining.ts';
-import { ageOf, lastRemovalIn, oldDataGuide } from '../../assess/storage.ts';
+import { oldDataGuide } from '../../assess/storage.ts';
 import type { Member } from '../../model/evidence.ts';
 import { podName } from '../../model/observation.ts';
 import type { PodOrdinal, SetFacts } from '../../model/observation.ts';
 import { peerUrlOf } from '../../model/peer-address.ts';
-import type { FinishedRemoval } from '../../model/records.ts';
 import type { Rejoining, TemplateCannotJoin } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { pvcsOf } from '../../views/volumes.ts';
@@ -24,9 +23,8 @@ import type { Opening } from './repair.ts';
  * quorum is verified, for one pod at a time, if that pod can join with an empty volume, and if the PVC holds nothing but the
  * data of a member that the operator removed.
  */
-export function rejoinAdvice({ set, ordinal }: Rejoining, cluster: ClusterAssessment): Message {
+export function rejoinAdvice({ set, ordinal, removal }: Rejoining, cluster: ClusterAssessment): Message {
   const { context } = cluster;
-  const removal = lastRemovalIn(podName(set.name, ordinal), context.facts);
   const { situation, steps } = removal
     ? afterRemoval(removal, set, ordinal, cluster)
     : unverified(set, ordinal, context);
@@ -67,11 +65,16 @@ function unverified(set: SetFacts, ordinal: number, context: Context): Steps {
   return { steps: [addition(set, ordinal, context), backup] };
 }
 
-function afterRemoval(removal: FinishedRemoval, set: SetFacts, ordinal: number, cluster: ClusterAssessment): Steps {
+function afterRemoval(
+  removal: Required<Rejoining>['removal'],
+  set: SetFacts,
+  ordinal: number,
+  cluster: ClusterAssessment,
+): Steps {
   const { context } = cluster;
   const pod = podName(set.name, ordinal);
   const pvcs = pvcsOf(set, pod);
-  const age = ageOf(pvcs, removal, context.facts);
+  const { age } = removal;
   if (age === 'newer') {
     const situation = `Its PVC is newer than the removal of its old member. Do not delete it without a backup (${oldDataGuide}).`;
     return { situation, steps: [addition(set, ordinal, context), restart(set, pod, cluster)] };
