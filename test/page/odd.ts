@@ -89,7 +89,12 @@ function mapTexts(
     removals: mapRows(status.removals),
     leftovers: mapRows(status.leftovers),
     conditions: mapRows(status.conditions),
-    findings: status.findings?.map((each) => ({ ...each, state: mapRows(each.state), steps: mapRows(each.steps) })),
+    findings: status.findings?.map((each) => ({
+      ...each,
+      subjects: each.subjects?.map((id) => transform(id, limits.memberId)),
+      state: mapRows(each.state),
+      steps: mapRows(each.steps),
+    })),
     ...(status.removal && { removal: mapRow(status.removal) }),
   });
 }

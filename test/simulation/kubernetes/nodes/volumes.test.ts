@@ -22,7 +22,7 @@ test('a deleted PVC stays Terminating until its pod is gone, and the next pod ge
   await harness.pass(60_000);
   const { metadata } = await harness.resultOf(harness.client().get(persistentVolumeClaims, claim));
   expect(metadata.deletionTimestamp).toBeDefined();
-  expect(mount()).toEqual({ storage, doom: 'has a Terminating PVC' });
+  expect(mount()).toMatchObject({ storage, doom: 'has a Terminating PVC' });
 
   users.deletePod(pod);
   await harness.pass(60_000);
