@@ -58,7 +58,7 @@ function writeChart(values: typeof chartValues, version: number): string {
     store: { type: 'Etcd' },
     members: [{ statefulSet: 'db' }],
     removal: { mode: values.mode },
-    pollInterval: `${version}m`,
+    admin: { pollInterval: `${version}m` },
   };
   const objects = [
     { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec: statefulSet },

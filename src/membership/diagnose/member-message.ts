@@ -1,4 +1,4 @@
-import { detail, sentences, text } from '../../api/advice/text.ts';
+import { detail, sentences } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import { describeVerdict } from '../assess/member-assessment.ts';
@@ -16,10 +16,7 @@ export function memberMessage(assessment: Assessment, cluster: ClusterAssessment
   const advice = memberAdvice(assessment, cluster);
   if (why === undefined && advice === undefined) return message;
   const isInRange = (reason === 'InRange' || reason === 'MayHaveLostDisk') && target.decommission !== 'open';
-  return sentences(isInRange ? asDetail(message) : message, why && asDetail(text`The member ${why}.`), advice);
-}
-
-/** The table of members shows that a pod is desired, and that it is down. */
-function asDetail(words: Draft): Draft {
-  return typeof words === 'string' ? text`${detail(words)}` : words;
+  // The table of members shows that a pod is desired, and that it is down.
+  const state = isInRange && typeof message === 'string' ? detail(message) : message;
+  return sentences(state, why && detail(`The member ${why}.`), advice);
 }

@@ -23,17 +23,21 @@ function withNames(template: string, set: string, namespace: string): string {
 
 /** The ordinals of the spec's StatefulSets whose template gives exactly this member name. */
 export function podOrdinalsOf(name: string, settings: Settings): readonly PodOrdinal[] {
-  const known = ordinalCache.get(settings, () => new RecentCache(maxCachedNames));
-  return known.get(name, () =>
-    settings.statefulSets
-      .map((memberSet) => ordinalInSet(memberSet, name, settings.namespace))
-      .filter((podOrdinal) => podOrdinal !== undefined),
-  );
+  return ordinalLookups.get(settings, ordinalLookup)(name);
 }
 
-/** Every poll looks up the same few names many times. */
-const ordinalCache = new RecentCache<Settings, RecentCache<string, readonly PodOrdinal[]>>(500);
+/** Every poll looks up the same few names many times, so a repeat allocates nothing. */
+const ordinalLookups = new RecentCache<Settings, (name: string) => readonly PodOrdinal[]>(500);
 const maxCachedNames = 200;
+
+function ordinalLookup({ statefulSets, namespace }: Settings): (name: string) => readonly PodOrdinal[] {
+  const known = new RecentCache<string, readonly PodOrdinal[]>(maxCachedNames);
+  const ordinalsOf = (name: string) =>
+    statefulSets
+      .map((memberSet) => ordinalInSet(memberSet, name, namespace))
+      .filter((podOrdinal) => podOrdinal !== undefined);
+  return (name) => known.get(name, ordinalsOf);
+}
 
 /** The ordinal of this StatefulSet whose member has that name. */
 function ordinalInSet({ set, template }: MemberSet, name: string, namespace: string): PodOrdinal | undefined {

@@ -1,7 +1,9 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { assess } from '../../../../src/membership/assess/assess.ts';
-import { planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';
+import type { PodFacts } from '../../../../src/membership/model/observation.ts';
+import { asRollout, planRestart } from '../../../../src/membership/plan/disruption/restart/restart.ts';
+import { wasNeverLive } from '../../../../src/membership/plan/disruption/rollout/pod-health.ts';
 import type { Cluster } from '../../cluster.ts';
 import { listing, natsCluster, reports, stream } from '../../replicated.ts';
 import { withoutPvc } from '../../storage.ts';
@@ -229,6 +231,17 @@ describe('the budget of a store with replica groups', () => {
       expect(guard.settle()?.kind === 'EvictPod').toBe(isReplaced);
     },
   );
+
+  test('a pod without a member is not known to have been unheard', () => {
+    const world = stop(natsCluster(5).notMember('arc-4'), 'arc-4', { createdAt: 0 });
+    const rolling = asRollout(assess(world.context()), {
+      selected: new Set(),
+      operator: undefined,
+      failingSince: undefined,
+      now: world.now(),
+    });
+    expect(wasNeverLive(world.observe().pods.get('arc-4') as PodFacts, rolling)).toBe(false);
+  });
 
   test('explains why a fix does not reach a live pod that is not Ready beside a dead voter, and offers an override', () => {
     const guard = guarded(5, { rollouts: true }, natsCluster(5));
