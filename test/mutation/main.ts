@@ -11,7 +11,7 @@ import type { Comparison, Mutation } from './mutations.ts';
 
 const sources = [
   'src/membership/plan/disruption/**/*.ts',
-  'src/membership/diagnose/{guard/*,advice/guard,advice/seeds,stop-verdict}.ts',
+  'src/membership/diagnose/{guard/*,advice/guard,advice/seeds,pods/stop-verdict}.ts',
   'src/membership/assess/seeds.ts',
   'src/membership/views/presumed-storage.ts',
 ];

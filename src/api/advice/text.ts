@@ -30,12 +30,12 @@ export function text<const Values extends readonly Value<{ readonly part: string
   fixed: TemplateStringsArray,
   ...values: Values
 ): Text<PartOf<Values[number]> & object> {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
   const parts: (string | object)[] = [];
   for (const [index, words] of fixed.entries()) {
     append(parts, words);
     append(parts, values[index] ?? '');
   }
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
   return textOf(parts) as never;
 }
 
@@ -49,6 +49,7 @@ export function sentences<const Values extends readonly (Value<{ readonly part: 
     if (parts.length > 0) append(parts, ' ');
     append(parts, value);
   }
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the parts are those of the values
   return textOf(parts) as never;
 }
 

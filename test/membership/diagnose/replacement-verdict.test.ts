@@ -22,8 +22,14 @@ test('a voter that quorum can spare may be replaced, with the losses that were a
 
 test('no voter is replaced while another is down', () => expect(verdictOn(stop(store(), 'arc-1'))).toBeUndefined());
 
-test('an alarm, which makes every pod not Ready, does not hold a replacement', () => {
-  const world = store().responds('arc-0', { alarms: [{ name: 'CORRUPT', members: [] }] });
-  for (const pod of ['arc-0', 'arc-1', 'arc-2']) world.pod(pod, { ready: false });
-  expect(verdictOn(world)).toBeDefined();
+const alarmed = (world: Cluster) => world.responds('arc-0', { alarms: [{ name: 'CORRUPT', members: [] }] });
+
+test.each<[string, (world: Cluster) => Cluster, boolean]>([
+  ['an alarm explains it', alarmed, true],
+  ['there is no alarm', (world) => world, false],
+  ['a lower pod is not live either', (world) => stop(alarmed(world).hangs('arc-1'), 'arc-2'), false],
+])('decides on a replacement while no pod is Ready, and %s', (_, change, isAllowed) => {
+  const world = store(5);
+  for (const ordinal of [0, 1, 2, 3, 4]) world.pod(`arc-${ordinal}`, { ready: false });
+  expect(verdictOn(change(world)) !== undefined).toBe(isAllowed);
 });

@@ -201,6 +201,6 @@ describe('beside another budget', () => {
     guard.world.facts({ otherClusters: [{ name: 'older', createdAt: '2020-01-01T00:00:00Z', sets: ['arc'] }] });
     guard.settle();
     expect(guard.budget).toBe('none');
-    expect(guard.condition).toContain('the older RaftCluster older');
+    expect(guard.condition).toContain('the older RaftCluster older. Delete one of the two');
   });
 });

@@ -232,8 +232,11 @@ describe('the budget of a store with replica groups', () => {
     },
   );
 
-  test('a pod without a member is not known to have been unheard', () => {
-    const world = stop(natsCluster(5).notMember('arc-4'), 'arc-4', { createdAt: 0 });
+  test.each<[string, (world: Cluster) => Cluster]>([
+    ['a member', (w) => w.notMember('arc-4')],
+    ['a leader', (w) => w.leader(undefined)],
+  ])('without %s, a pod is not known to have been unheard', (_, change) => {
+    const world = stop(change(natsCluster(5)), 'arc-4', { createdAt: 0 });
     const rolling = asRollout(assess(world.context()), {
       selected: new Set(),
       operator: undefined,

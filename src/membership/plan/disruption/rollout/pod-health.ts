@@ -116,7 +116,8 @@ const creationMargin = 3000;
 /** Unlike the timers, the leader's record survives a restart of the operator. */
 function isUnheardSinceCreation({ name, createdAt = -Infinity }: PodFacts, rolling: RolloutContext): boolean {
   const { verifiedCluster, context } = rolling;
-  const member = verifiedCluster && memberOfPod(name, verifiedCluster.configuration, context.settings);
+  if (!verifiedCluster) return false;
+  const member = memberOfPod(name, verifiedCluster.configuration, context.settings);
   if (!member) return false;
   const age = context.now.wall - createdAt;
   // A short silence is normal for a live member, however young its pod is.

@@ -106,6 +106,15 @@ describe('without verified live voters', () => {
     expect(world.status.disruptionGuard?.heldPods).toEqual(['arc-0', 'arc-1', 'arc-2']);
   });
 
+  test('a guard on one voter does not move to a stray pod', () => {
+    const world = cluster().set('arc', { replicas: 1 }).set('read', { replicas: 1 }).voters(1);
+    const guard = new Guarded(world, { rollouts: true });
+    guard.settle();
+    withoutLastLeader(world.hangs('arc-0').notMember('arc-0').member('read-0').leader('read-0'));
+    guard.settle();
+    expect(guard.budget).toMatch(/^\d+ of arc-0$/);
+  });
+
   test('an invalid spec closes the budget', () => {
     const guard = guarded(3, { rollouts: true });
     guard.world.facts({ invalid: 'spec.members' });
