@@ -73,7 +73,9 @@ export function goldenFileOf(id: string): string {
   return keptWhole.has(id) ? 'whole.txt' : 'summaries.txt';
 }
 
-function renderSnapshot(id: string, { table, description }: Output): string {
+function renderSnapshot(id: string, { table, description: whole }: Output): string {
+  // The findings are the messages as data, and have their own tests in test/membership/diagnose.
+  const description = whole.replace(/^ {2}Findings:\n(?: {4}.*\n)*/m, '');
   if (!keptWhole.has(id)) return summarizeSnapshot(table, description);
   return `$ kubectl get raft -o wide\n${table}\n\n$ kubectl describe raft\n${description}`;
 }
