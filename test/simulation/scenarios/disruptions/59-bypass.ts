@@ -45,7 +45,8 @@ const drainsGuarded = guarded(
   'neither a drain nor the operator evicts a voter during a bypass, until its annotation is removed',
   { replicas: 5, store: 'Etcd' },
   async (stage, guard) => {
-    stage.pods.stayDown('arc-4');
+    // A pod that crashes at its start would close the budget by itself.
+    stage.pods.freeze('arc-4');
     await guard.needs(3, ids(4));
     stage.users.restart(set(stage));
     stage.users.annotateSet(set(stage), bypassKey, 'now');
@@ -54,7 +55,6 @@ const drainsGuarded = guarded(
     await guard.expectRefused(...ids(4));
     stage.users.annotateSet(set(stage), bypassKey, undefined);
     await guard.replaces('arc-4');
-    stage.pods.release('arc-4');
     await guard.rolledOut();
     await guard.needs(3, ids(5));
   },
