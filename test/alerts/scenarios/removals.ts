@@ -58,6 +58,10 @@ export const removalScenarios = [
     series: [reports('stalled', '1x60', { reason: 'RemovalUnconfirmed' })],
     silentAt: ['5m', '25m'],
   }),
+  stalled('leaves a rollout that waits to its own alert', {
+    series: [reports('stalled', '1x60', { reason: 'RolloutWaiting' })],
+    silentAt: ['5m', '25m'],
+  }),
   stalled('is silent about a spec that is corrected within four minutes', {
     series: [reports('stalled', '1x8 stale', { reason: 'InvalidSpec' })],
     silentAt: ['4m', '5m', '10m'],
