@@ -137,3 +137,15 @@ describe('deleting a PVC', () => {
   test('names what exists only there', () =>
     expect(verdictOn(store('files'), { pvcs })).toMatch(/PVC data-arc-2 is deleted\. .* only copy of files/));
 });
+
+test.each([
+  [['arc-1', 'arc-2'], 'loses nothing'],
+  [[], 'left out'],
+])('beside a sole voter, with the removed members %j, deleting an old volume: %s', (removed, verdict) => {
+  const world = store().notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2');
+  const at = '2027-01-01T00:00:00Z';
+  const about = { result: 'Removed', startedAt: at, finishedAt: at, answer: '', evidence: '' } as const;
+  world.status = { ...world.status, removals: removed.map((name) => ({ ...about, member: name, pod: name })) };
+  world.environment = { ...world.environment, traits: { ...world.environment.traits, rejoins: false } };
+  expect(verdictOn(world, { pods: ['arc-1'], pvcs: ['data-arc-1'] })).toBe(verdict);
+});

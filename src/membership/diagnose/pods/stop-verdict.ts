@@ -91,9 +91,10 @@ function asJudged(
 ): RolloutContext {
   const { facts, memory, now } = cluster.context;
   const storage = new Map(steps.map((step) => [step.pod.uid, storageOf(step)]));
+  const removed = cluster.absentees.filter(({ why }) => why === 'OldData').map(({ pod }) => pod);
   const rolling = asRollout(
     { ...cluster, context: { ...cluster.context, facts: { ...facts, storage } } },
-    { selected: new Set(storage.keys()), operator: undefined, failingSince: memory.failingSince, now },
+    { selected: new Set(storage.keys()), removed, operator: undefined, failingSince: memory.failingSince, now },
   );
   return hasQuorum ? rolling : { ...rolling, desiredBudget: undefined };
 }

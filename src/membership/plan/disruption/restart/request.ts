@@ -8,6 +8,8 @@ import type { Loss } from '../rollout/data-checks.ts';
 
 /** A restart that a user requested. */
 export interface Restart {
+  /** Desired pods whose member the operator has removed, and that are therefore not presumed to be voters. */
+  readonly removed?: readonly string[];
   /** The pods that must be live members when it ends. */
   readonly scope: readonly string[];
   /** The UIDs of the pods that it replaces. */

@@ -34,7 +34,7 @@ import type { RolloutContext } from '../rollout/pod-health.ts';
 import { blocksCreation } from '../rollout/stop-rule.ts';
 import { refusalOf } from './refusals.ts';
 import { nonVoterPods } from './request.ts';
-import type { OperatorFacts, Restart } from './request.ts';
+import type { Restart } from './request.ts';
 
 /** Replaces a stopped pod without a quorum, when the operator's budget refuses every eviction. */
 export interface DeletePod {
@@ -113,7 +113,7 @@ export function asRollout(cluster: ClusterAssessment, restart: Omit<Restart, 'sc
   const context = { ...cluster.context, memory: { ...cluster.context.memory, failingSince }, now };
   const guard = { rollouts: true, spareVoters: operator?.spareVoters ?? 0 };
   const labels = operator?.budget?.labels ?? '';
-  const base = { ...cluster, context, guard, labels, isActive: false, storedBudget: presumedVoters(cluster, operator) };
+  const base = { ...cluster, context, guard, labels, isActive: false, storedBudget: presumedVoters(cluster, restart) };
   const isPending = ({ uid }: PodFacts) => selected.has(uid);
   return withHealth(
     { ...base, desiredBudget: desiredBudgetOf(base), held: [] },
@@ -125,8 +125,11 @@ export function asRollout(cluster: ClusterAssessment, restart: Omit<Restart, 'sc
  * The operator's budget remembers the verified voters, so that a stray cluster is not taken for the real one. Any other pod
  * counts as a voter unless it is known to be a non-voter, but is no evidence of which cluster is real.
  */
-function presumedVoters(cluster: ClusterAssessment, operator: OperatorFacts | undefined): OwnBudget {
-  const nonVoters = new Set(nonVoterPods(cluster));
+function presumedVoters(
+  cluster: ClusterAssessment,
+  { operator, removed = [] }: Pick<Restart, 'operator' | 'removed'>,
+): OwnBudget {
+  const nonVoters = new Set([...nonVoterPods(cluster), ...removed]);
   const presumed = knownSets(cluster.context)
     .flatMap(desiredPodsOf)
     .filter((name) => !nonVoters.has(name))
