@@ -45,11 +45,11 @@ export class Golden {
     let text = '';
     if (isUpdate) text = await stable(label, render);
     else if (expected !== undefined) {
-      const matches = async () => (text = await render()) === expected;
+      const matches = async () => unaligned((text = await render())) === unaligned(expected);
       await waitUntil(`the snapshot "${label}"`, { timeout, interval: 500 }, matches).catch(() => undefined);
     }
     this.#taken.push({ id: this.#id, label, text });
-    if (!isUpdate) expect(`${label}\n${text}`).toBe(`${label}\n${expected ?? missing}`);
+    if (!isUpdate) expect(unaligned(`${label}\n${text}`)).toBe(unaligned(`${label}\n${expected ?? missing}`));
   }
 
   /** Checks that the scenario took every recorded snapshot, or writes the file. */
@@ -61,6 +61,11 @@ export class Golden {
 }
 
 const missing = '(not in the golden file: run with UPDATE_GOLDEN=1, and review the diff)';
+
+/** kubectl aligns neighbouring fields, so the findings that a snapshot leaves out still move their values. */
+function unaligned(text: string): string {
+  return text.replaceAll(/: +/g, ': ');
+}
 
 /** The ID that starts a title: `17a` of `17a: DELETE hangs`. The rest of the title can be reworded freely. */
 function goldenId(title: string): string {
