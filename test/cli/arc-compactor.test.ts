@@ -1,25 +1,11 @@
 import { expect, test } from '@jest/globals';
 
 import { status } from '../../src/cli/commands/status.ts';
+import { arcLeader } from './arc-leader.ts';
 import { fakeCluster, metadataOf } from './fake-cluster.ts';
 import type { Responder } from './fake-cluster.ts';
 
 const refusing: Responder = () => [401, { success: false, error: 'Authentication required' }];
-
-function leader(others: string): Responder {
-  const stats = {
-    state: 'Leader',
-    term: '2',
-    last_log_term: '2',
-    last_log_index: '9',
-    commit_index: '9',
-    last_contact: '0',
-    num_peers: '0',
-    latest_configuration: `[{Suffrage:Voter ID:db-0 Address:db-0.db:9200}${others}]`,
-  };
-  const raft = { enabled: true, is_leader: true, leader_id: 'db-0', state: 'Leader', stats };
-  return () => [200, { enabled: true, running: true, cluster_name: 'arc', local_node_id: 'db-0', nodes: [], raft }];
-}
 
 function specWith(variables: Readonly<Record<string, string>>, more: object = {}) {
   const all = { ARC_CLUSTER_ENABLED: 'true', ARC_CLUSTER_SEEDS: 'db-0.db:9100', ...variables };
@@ -87,7 +73,7 @@ async function statusOf(kind: 'StatefulSet' | 'RaftCluster', spec: object, other
   }));
   const secrets = [{ metadata: metadataOf('mine'), data: { token: btoa('a-token') } }];
   const objects = { statefulsets, pods, secrets, raftclusters: kind === 'RaftCluster' ? [raftCluster] : [] };
-  const { session, written } = await fakeCluster({ containers: [], pods: [leader(others), refusing], objects });
+  const { session, written } = await fakeCluster({ containers: [], pods: [arcLeader(others), refusing], objects });
   const verdict = await (kind === 'RaftCluster'
     ? status(session, { kind, names: ['main'] }, {})
     : status(session, { kind, names: ['db', 'cc'] }, { tokenSecret: { flag: '--token-secret', name: 'mine' } }));

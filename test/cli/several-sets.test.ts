@@ -5,6 +5,7 @@ import { expect, test } from '@jest/globals';
 import { init } from '../../src/cli/commands/init.ts';
 import { scan } from '../../src/cli/commands/scan.ts';
 import { status } from '../../src/cli/commands/status.ts';
+import { arcLeader } from './arc-leader.ts';
 import { fakeCluster, metadataOf } from './fake-cluster.ts';
 import type { Responder } from './fake-cluster.ts';
 
@@ -34,21 +35,6 @@ async function twoSets(responder: Responder, [main, sibling]: readonly [object, 
 }
 
 const arc = [arcRole('writer'), arcRole('reader')] as const;
-
-function arcLeader(servers: string): Responder {
-  const stats = {
-    state: 'Leader',
-    term: '2',
-    last_log_term: '2',
-    last_log_index: '9',
-    commit_index: '9',
-    last_contact: '0',
-    num_peers: '0',
-    latest_configuration: `[{Suffrage:Voter ID:db-0 Address:db-0.db:9200}${servers}]`,
-  };
-  const raft = { enabled: true, is_leader: true, leader_id: 'db-0', state: 'Leader', stats };
-  return () => [200, { enabled: true, running: true, cluster_name: 'arc', local_node_id: 'db-0', nodes: [], raft }];
-}
 
 test('scan says where Arc has logged its token, and names every role', async () => {
   const { session, written } = await twoSets(refusing, arc);
