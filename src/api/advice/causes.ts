@@ -31,6 +31,7 @@ const reportCauses = [
   'VaultUninitialized',
   'StreamsUnhealthy',
   'QueryFailed',
+  'EvidenceUnread',
   'CertificateDue',
   'PodsOutdated',
   'SharedFailureDomain',

@@ -1,0 +1,35 @@
+/** Reads that only add evidence to a report. One that fails changes no verdict, and the report says what is missing. */
+import type { Finding } from '../../api/advice/finding.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { ranked } from '../../api/advice/ranking.ts';
+import { evidence, text } from '../../api/advice/text.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { CommandError } from '../io/outcome.ts';
+import { found } from './findings.ts';
+import type { Report } from './report.ts';
+
+/** Either `value`, or in `unread` the remark that takes its place. */
+export interface OptionalRead<T> {
+  readonly value?: T;
+  readonly unread: readonly Finding[];
+}
+
+/** `what` completes "Could not read", as in `Service etcd`. */
+export async function optionalRead<T>(what: string, read: Promise<T>): Promise<OptionalRead<T>> {
+  try {
+    return { value: await read, unread: [] };
+  } catch (error) {
+    return { unread: [found('Remark', 'EvidenceUnread', text`Could not read ${what}. ${reasonOf(error)}`)] };
+  }
+}
+
+export function withUnread(report: Report, unread: readonly Finding[]): Report {
+  return unread.length === 0 ? report : { ...report, findings: ranked([...report.findings, ...unread]) };
+}
+
+/** Throws what is not a failure of the request. */
+function reasonOf(error: unknown): Message {
+  if (error instanceof CommandError) return error.advice;
+  if (!(error instanceof KubeError)) throw error;
+  return text`${evidence('the API server', error.message.replace(/\.$/, ''))}.`;
+}
