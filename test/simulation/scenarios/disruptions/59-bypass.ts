@@ -1,4 +1,5 @@
 import { bypassKey } from '../../../../src/api/disruption-guard.ts';
+import { isReady } from '../../kubernetes/sets/pod-of-set.ts';
 import { cluster } from '../../world/world.ts';
 import { ids, type Stage } from '../stage.ts';
 import { guarded } from './guard.ts';
@@ -48,6 +49,11 @@ const drainsGuarded = guarded(
     // A pod that crashes at its start would close the budget by itself.
     stage.pods.freeze('arc-4');
     await guard.needs(3, ids(4));
+    // The controller stands still only beside a pod that is not Ready.
+    await stage.until('arc-4 to fail its probe', () => {
+      const pod = stage.pods.find('arc-4');
+      return pod !== undefined && !isReady(pod);
+    });
     stage.users.restart(set(stage));
     stage.users.annotateSet(set(stage), bypassKey, 'now');
     await guard.releases(...ids(5));
