@@ -18,7 +18,7 @@ export interface GuardDiagnosis {
   readonly condition: ConditionReport<Message> | undefined;
   /** The `Stalled` condition, if a rollout needs a user. */
   readonly stalled?: ConditionReport | undefined;
-  /** Empty while the guard is off, or holds nothing. */
+  /** Empty while the guard is off, or holds nothing and has no step. */
   readonly findings: readonly Finding[];
 }
 
@@ -38,8 +38,10 @@ export function diagnoseGuard(outcome: GuardOutcome, context: Unpolled): GuardDi
 }
 
 function findingsIn(condition: GuardDiagnosis['condition']): readonly Finding[] {
-  if (!condition || condition.reason === 'EvictionsAllowed') return [];
-  return [findingOf({ source: 'DisruptionGuard', cause: condition.reason, subjects: [] }, condition.message)];
+  if (!condition) return [];
+  const finding = findingOf({ source: 'DisruptionGuard', cause: condition.reason, subjects: [] }, condition.message);
+  // An open budget can still leave work to the user, such as an update with OnDelete.
+  return condition.reason === 'EvictionsAllowed' && finding.steps.length === 0 ? [] : [finding];
 }
 
 /** A restarted operator reports what it did before, so that it has nothing to write. */

@@ -33,6 +33,13 @@ test.each([
   expect(findingOf(guard)?.steps?.at(-1)).toMatchObject({ kind: 'BypassGuard', risk });
 });
 
+test('with OnDelete, the restart is a step although the budget is open', () => {
+  const guard = rolling(3, { strategy: 'OnDelete' });
+  guard.settle();
+  expect(findingOf(guard)?.cause).toBe('EvictionsAllowed');
+  expect(kindsOf(guard)).toEqual(['RestartOutdated']);
+});
+
 test('with OnDelete, what holds the next pod follows the restart', () => {
   const guard = rolling(3, { strategy: 'OnDelete' });
   guard.world.storage.set('arc-2', undefined);
