@@ -13,7 +13,7 @@ export function describeMissingSeed(set: string, pod: string, context: Context):
   const { facts, settings, state, raft } = context;
   const seeds = knownSet({ set }, facts)?.seeds ?? [];
   const [seed] = seeds;
-  if (seed === undefined || seeds.some((each) => each.split(/[.:]/)[0] !== pod)) return undefined;
+  if (seed === undefined || !isOwnOnlySeed(pod, seeds)) return undefined;
   const leader = raft.configuration.find(({ id }) => id === state.leader?.view.memberId);
   if (!leader || state.leader?.pod === pod) return undefined;
   const second = leader.address.replace(/:\d+$/, '') + seed.replace(/^[^:]*/, '');
@@ -21,6 +21,10 @@ export function describeMissingSeed(set: string, pod: string, context: Context):
     ? symptom({ kind: 'OnlySeedFollows', pod, leader: String(state.leader?.pod) })
     : symptom({ kind: 'OnlySeedLeft', statefulSet: set, seeds: [seed, second] });
   return text`${describeOnlySeed(pod)} ${found}`;
+}
+
+export function isOwnOnlySeed(pod: string, seeds: readonly string[] = []): boolean {
+  return seeds.length > 0 && seeds.every((each) => each.split(/[.:]/)[0] === pod);
 }
 
 export function describeOnlySeed(pod: string): string {

@@ -5,6 +5,8 @@ import type { Step, Wording } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
+import { isOwnOnlySeed } from '../../assess/seeds.ts';
+import { knownSet } from '../../assess/min-safe-replicas.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import { crashLoop, nodeLost, unschedulable } from '../../model/pod-problem.ts';
 import type { Context } from '../../state/context.ts';
@@ -101,9 +103,12 @@ export function unhangStep(hung: readonly string[], cluster: ClusterAssessment):
     return verdict !== undefined && verdict.loss === undefined;
   };
   // A process that refuses connections is starting or stopping.
-  const pods = hung.filter(
+  const restartable = hung.filter(
     (pod) => failureOf(pod, context) === 'timeout' && keepsData(pod) && wouldBeRecreated(pod, facts),
   );
+  // A pod that recovers just before its deletion leaves the cluster, and its own only seed cannot rejoin. So it comes last.
+  const rejoining = restartable.filter((pod) => !isOwnOnlySeed(pod, knownSet({ set: setNameOf(pod) }, facts)?.seeds));
+  const pods = rejoining.length > 0 ? rejoining : restartable;
   const tail = '. That erases any data that is not on a PVC.';
   return pods.length > 0
     ? deletePodsStep(pods, { condition: 'If they hang', lead: 'restart them with', tail }, cluster)
