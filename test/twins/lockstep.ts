@@ -99,7 +99,7 @@ export class Lockstep {
   get #haveSettled(): boolean {
     const { twin: guarded } = this.#guarded;
     const { idleFor } = this.#user;
-    const hasGivenUp = guarded.stalledFor > PATIENCE + 5 && idleFor >= SETTLED.stuck;
+    const hasGivenUp = guarded.stalledFor > PATIENCE + 5 && idleFor >= PATIENCE;
     const areUsersDone = (guarded.isHealthy ? idleFor > 0 : hasGivenUp) && this.#plainUser.isDone;
     return areUsersDone && isSteady(this.#guarded) && isSteady(this.#plain);
   }
