@@ -117,7 +117,7 @@ export function asRollout(cluster: ClusterAssessment, restart: Omit<Restart, 'sc
   const isPending = ({ uid }: PodFacts) => selected.has(uid);
   return withHealth(
     { ...base, desiredBudget: desiredBudgetOf(base), held: [] },
-    { isPending, nonMembers, acceptedLosses },
+    { isPending, nonMembers, acceptedLosses, isOnePod: selected.size === 1 },
   );
 }
 

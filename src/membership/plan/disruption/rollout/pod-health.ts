@@ -22,6 +22,8 @@ interface Scope {
   readonly nonMembers?: readonly string[] | undefined;
   /** The data losses that a user has accepted. */
   readonly acceptedLosses?: readonly { readonly key: string }[] | undefined;
+  /** A user has requested the restart of a single pod. */
+  readonly isOnePod?: boolean;
 }
 
 /** A guarded cluster, with the health of its pods. */

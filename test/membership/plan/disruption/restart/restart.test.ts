@@ -103,6 +103,17 @@ describe('a running pod is evicted as broken', () => {
     expect(outcome(store().hangs('arc-1'))).toBe('evict arc-1-uid after 30s');
   });
 
+  test('at once if it is the only pod to restart, and is outside a verified quorum', () => {
+    const only = { scope: ['arc-1'] };
+    expect(outcome(store().hangs('arc-1'), only)).toBe('evict arc-1-uid after 0s');
+    expect(outcome(store(3, { isParallel: true }).pod('arc-1', { ready: false }), only)).toBe(
+      'evict arc-1-uid after 30s',
+    );
+    expect(outcome(stop(stop(store(3, { isParallel: true }), 'arc-1'), 'arc-2'), only)).toBe(
+      'evict arc-1-uid after 30s',
+    );
+  });
+
   test('if it is live but not Ready, which costs no budget', () => {
     const world = store().pod('arc-2', { ready: false });
     expect(outcome(world, operator({}, 2, 2))).toBe('evict arc-2-uid after 30s');
