@@ -64,7 +64,7 @@ test-times: ### Show the duration of each step in the last run of each lane.
 	@tail -n +1 dist/test*-times.txt
 
 ##@ Run one suite
-.PHONY: e2e twins matrix simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
+.PHONY: e2e twins matrix incidents simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
 
 e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=plugin runs matching files. STORE=etcd [VERSION=3.5] runs all scenarios of a store.
 	@$(if $(STORE),node scripts/e2e-stores.ts $(STORE) $(VERSION),$(if $(VERSION),$(error VERSION needs STORE))SCENARIOS=all $(JEST) --selectProjects e2e --runInBand)
@@ -74,6 +74,9 @@ twins: needs-all install ### Compare random failures and rollouts with and witho
 
 matrix: needs-all install ### Break real stores, and check the status, alerts, screens and advice. CELLS=etcd/ runs matching cells.
 	@node test/matrix/main.ts $(if $(CELLS),--cells='$(CELLS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(WORDING),--wording='$(WORDING)') $(if $(filter 0,$(REPAIR)),--no-repair) $(if $(LIST),--list)
+
+incidents: needs-all install ### Replay ten public incidents, and follow the first advice. ONLY=etcd runs matching ones.
+	@node test/matrix/incidents/main.ts $(if $(ONLY),--only='$(ONLY)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)')
 
 simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a crash at every step.
 	@node test/simulation/scenarios/main.ts

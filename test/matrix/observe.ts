@@ -32,14 +32,14 @@ export function sampleOf(subject: Subject): Sample {
 }
 
 /** The output of the plugin in a standard terminal. */
-async function screenOf({ cluster, twin }: Subject, command: string): Promise<Screen> {
+export async function screenOf({ cluster, twin }: Subject, command: string): Promise<Screen> {
   const environment = { ...cluster.environment, COLUMNS: String(TERMINAL.columns) };
   const { stdout, code } = await shell(`kubectl raft ${command} -n ${twin.namespace} 2>&1`, environment);
   return { text: stdout, code };
 }
 
 /** The voters' StatefulSet, and what the plugin cannot find in its pods. */
-function statefulSetArguments({ name, twin: { store } }: Subject): string {
+export function statefulSetArguments({ name, twin: { store } }: Subject): string {
   const set = `sts/${store.voters[0].replace(/-0$/, '')}`;
   return name === 'vault' ? `${set} --token-secret=${store.secret}` : set;
 }

@@ -91,7 +91,7 @@ async function read(subject: Subject): Promise<readonly NonNullable<ReportData['
 }
 
 /** False if the command did nothing, so that it may be tried again. */
-async function follow(subject: Subject, advice: Advice): Promise<boolean> {
+export async function follow(subject: Subject, advice: Advice): Promise<boolean> {
   if (!isOf(HABITS.follows, advice)) return (await subject.run(advice.line)).code === 0;
   let replacement = await preview(subject, advice.line);
   // The preview cannot see what only this member has. The client has written nothing of that kind, as the judge checks.

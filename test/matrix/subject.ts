@@ -12,7 +12,7 @@ import { conditionsOf } from '../twins/raft-status.ts';
 import { recordChanges } from '../twins/record.ts';
 import type { Site } from '../twins/stores/store.ts';
 import { Timeline } from '../twins/timeline.ts';
-import { Twin } from '../twins/twin.ts';
+import { type Blueprint, Twin } from '../twins/twin.ts';
 import type { Cell } from './cells/cell.ts';
 import { createStore } from './stores/create.ts';
 import type { MatrixStore } from './stores/store.ts';
@@ -21,6 +21,8 @@ import type { MatrixStore } from './stores/store.ts';
 const STEP = 120;
 /** A restarted process must find its disk full before it can rejoin. */
 const DISK_CHECKS_PER_SECOND = 20;
+
+export type Installation = Pick<Cell, 'store' | 'options' | 'setup'> & Pick<Blueprint<MatrixStore>, 'edit'>;
 
 /** The guarded store of one cell. Its client writes once for each second that the cell waits. */
 export class Subject {
@@ -33,7 +35,7 @@ export class Subject {
   readonly #disks: Failures;
   #hasFullDisk = false;
 
-  constructor(cluster: Cluster, seed: number, { store, options = {}, setup: overrides }: Cell) {
+  constructor(cluster: Cluster, seed: number, { store, options = {}, setup: overrides, edit }: Installation) {
     const setup: Site['setup'] = {
       store: { name: store },
       // On Arc, this counts the readers.
@@ -50,7 +52,7 @@ export class Subject {
     this.cluster = cluster;
     this.agent = cluster.bed.agent;
     this.name = store;
-    this.twin = new Twin(cluster, this.timeline, { seed, setup, create }, 'guarded');
+    this.twin = new Twin(cluster, this.timeline, { seed, setup, create, ...(edit && { edit }) }, 'guarded');
     this.#disks = new Failures(cluster.bed, this.twin.site, this.twin.store);
   }
 

@@ -30,6 +30,8 @@ export interface Blueprint<S extends Store> {
   readonly create: (site: Site) => S;
   /** The client reaches only Ready pods. Default: every running pod. */
   readonly isBehindService?: boolean;
+  /** The last change to each manifest. */
+  readonly edit?: (manifest: Manifest) => Manifest;
 }
 
 /** One store in its own namespace, with every guard or with only a budget. */
@@ -46,6 +48,7 @@ export class Twin<S extends Store = Store> {
   readonly #pipeline: Pipeline;
   readonly #failures: Failures;
   readonly #drain: Drain;
+  readonly #edit: NonNullable<Blueprint<S>['edit']>;
   #desired: Desired;
   #manifests: readonly Manifest[];
   #refusal: string | undefined;
@@ -53,7 +56,7 @@ export class Twin<S extends Store = Store> {
   readonly #activity = { state: '', at: 0 };
 
   constructor(cluster: Cluster, timeline: Timeline, blueprint: Blueprint<S>, kind: Twin['kind']) {
-    const { seed, setup, create, isBehindService = false } = blueprint;
+    const { seed, setup, create, isBehindService = false, edit = (manifest) => manifest } = blueprint;
     const { bed, view } = cluster;
     const namespace = `${kind}-${seed}`;
     const running = () => bed.agent.pods.filter(({ key, pid }) => key.startsWith(`${namespace}/`) && pid !== undefined);
@@ -66,7 +69,8 @@ export class Twin<S extends Store = Store> {
       setup.storage === 'pvc' || bed.agent.pods.some(({ uid }) => uid === pod.uid);
     this.site = { namespace, setup, running, hasVolumeOf, desired: () => this.#desired };
     this.store = create(this.site);
-    this.#manifests = manifestsOf(this.site, this.store, kind === 'guarded');
+    this.#edit = edit;
+    this.#manifests = this.#render();
     const endpoints = () => endpointsAmong(running(), view.pods(namespace));
     this.client = new Client(this.site, this.store, isBehindService ? endpoints : running);
     this.#pipeline = new Pipeline(bed.kube);
@@ -94,19 +98,26 @@ export class Twin<S extends Store = Store> {
   }
 
   async start(): Promise<void> {
-    const { bed, signal } = this.#cluster;
-    const until = (what: string, poll: () => Promise<boolean> | boolean) =>
-      waitUntil(`${this.namespace} ${what}`, { ...WAIT, signal }, poll);
-    const isGuarded = this.kind === 'guarded';
-    await bed.namespace(this.namespace, isGuarded ? { 'raftcluster.dev/scale-down-guard': 'enabled' } : {});
+    await this.form();
+    if (this.kind === 'guarded') await this.#until('to be guarded', () => guardEnforced(this.#cluster, this.namespace));
+  }
+
+  /** Waits for the store, but not for its guards. */
+  async form(): Promise<void> {
+    await this.#createNamespace();
     // Under OrderedReady, a store whose probe needs quorum could never form.
     const parallel = { ...this.site, setup: { ...this.site.setup, policy: 'Parallel' } } as const;
-    await this.#pipeline.apply(manifestsOf(parallel, this.store, isGuarded).slice(0, -1));
-    await until('to be Ready', () => this.isReady);
-    await until('to form a cluster', () => this.store.prepare().then(() => true));
+    await this.#pipeline.apply(this.#render(parallel).slice(0, -1));
+    await this.#until('to be Ready', () => this.isReady);
+    await this.#until('to form a cluster', () => this.store.prepare().then(() => true));
     await this.#pipeline.apply(this.#manifests);
-    await until('to be up to date', () => this.isReady && this.isUpdated);
-    if (isGuarded) await until('to be guarded', () => guardEnforced(this.#cluster, this.namespace));
+    await this.#until('to be up to date', () => this.isReady && this.isUpdated);
+  }
+
+  /** For a store that may never form. */
+  async install(): Promise<void> {
+    await this.#createNamespace();
+    await this.#pipeline.apply(this.#manifests);
   }
 
   /** Runs one second of the history. */
@@ -130,7 +141,7 @@ export class Twin<S extends Store = Store> {
   /** Commits the manifests as the store now gives them. */
   async recommit(): Promise<void> {
     this.commits++;
-    this.#manifests = manifestsOf(this.site, this.store, this.kind === 'guarded');
+    this.#manifests = this.#render();
     await this.#apply();
   }
 
@@ -159,6 +170,19 @@ export class Twin<S extends Store = Store> {
 
   get isReady(): boolean {
     return this.workloads.every((each) => each.isReady);
+  }
+
+  #render(site = this.site): readonly Manifest[] {
+    return manifestsOf(site, this.store, this.kind === 'guarded').map(this.#edit);
+  }
+
+  async #createNamespace(): Promise<void> {
+    const labels = this.kind === 'guarded' ? { 'raftcluster.dev/scale-down-guard': 'enabled' } : {};
+    await this.#cluster.bed.namespace(this.namespace, labels);
+  }
+
+  async #until(what: string, poll: () => Promise<boolean> | boolean): Promise<void> {
+    await waitUntil(`${this.namespace} ${what}`, { ...WAIT, signal: this.#cluster.signal }, poll);
   }
 
   async #commit(desired: Desired): Promise<void> {

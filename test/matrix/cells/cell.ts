@@ -25,7 +25,7 @@ export type Failure = (store: StoreName) => Scenario | { readonly notApplicable:
 
 export interface Scenario extends Expectation {
   readonly options?: StoreOptions;
-  readonly setup?: Partial<Pick<Setup, 'probe' | 'strategy'>>;
+  readonly setup?: Partial<Pick<Setup, 'policy' | 'probe' | 'strategy'>>;
   /** An image that only this failure needs. */
   readonly image?: string;
   /** Resolves once the failure is present. */

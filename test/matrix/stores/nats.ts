@@ -70,6 +70,11 @@ export class Nats extends NatsStore implements MatrixStore {
     }
   }
 
+  /** Creates an empty R3 stream that reserves this many bytes on each server. */
+  async reserve(pod: RunningPod, name: string, bytes: number): Promise<void> {
+    await this.call(pod, `$JS.API.STREAM.CREATE.${name}`, { name, max_bytes: bytes, num_replicas: 3 });
+  }
+
   /** Enables a feature of 2.12 on the client's stream. */
   async allowAtomic(pod: RunningPod): Promise<void> {
     const { config } = await this.call<{ config: object }>(pod, '$JS.API.STREAM.INFO.file');

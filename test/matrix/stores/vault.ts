@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Manifest } from '../../testbed/kube-object.ts';
 import type { RunningPod } from '../../testbed/node-agent/agent.ts';
+import type { PodKey } from '../../testbed/node-agent/pod.ts';
 import { nameIn, VAULT_PORTS, vaultCluster } from '../../testbed/vault-cluster.ts';
 import { VaultNode } from '../../testbed/vault-node.ts';
 import { configureVault, initializeVault, unsealVault, type VaultKeys } from '../../testbed/vault-setup.ts';
@@ -24,6 +25,8 @@ export class Vault implements MatrixStore {
   readonly certificates: Certificates;
   readonly probes: Store['probes'];
   readonly spec: object;
+  /** Pods that are not sent the unseal key. */
+  readonly leftSealed = new Set<PodKey>();
   readonly #site: Site;
   readonly #hasTls: boolean;
   /** When each process may be sent the unseal key again, by process ID. */
@@ -101,7 +104,7 @@ export class Vault implements MatrixStore {
   async #unseal(pod: RunningPod): Promise<void> {
     const isFirst = pod.key.endsWith('-0');
     if (isFirst) this.#keys ??= await initializeVault(this.nodeOf(pod));
-    if (!this.#keys) return;
+    if (!this.#keys || this.leftSealed.has(pod.key)) return;
     // Auto-unseal does not depend on the listener's certificate.
     const unverified = new VaultNode(pod.address, { token: '', scheme: this.#hasTls ? 'https' : 'http' });
     if ((this.#unsealAt.get(pod.pid) ?? 0) <= Date.now())
