@@ -1,21 +1,27 @@
-import { lookCommands } from '../../../src/api/advice/commands/inspect.ts';
 import type { ReportData, StepData } from '../../../src/cli/report/data.ts';
-import { type Advice, firstAdvice } from '../../twins/advice.ts';
+import { type Advice, firstAdvice, isOf } from '../../twins/advice.ts';
 import type { Incident } from './incident.ts';
 
 export type Action = 'fix' | Advice;
 
-/** What a user does who follows the first finding that has advice, in order. Reading a log repairs nothing. */
+type Finding = NonNullable<ReportData['nextStep']>;
+
+/** It changes nothing itself, but has commands that do. */
+const FOLLOWS = ['PreviewReplacement'] as const;
+
+/** What a user does, in order. The screen's advice ends with the finding of `nextStep`, and reading a log repairs nothing. */
 export function actionsOf(
-  findings: readonly Pick<ReportData['findings'][number], 'steps'>[],
+  { findings, nextStep }: { readonly findings: readonly Finding[]; readonly nextStep?: Finding },
   { namesFix, trueConditions }: Pick<Incident, 'namesFix' | 'trueConditions'>,
 ): readonly Action[] {
-  const { steps = [] } = findings.find((each) => each.steps.some(({ kind }) => !(kind in lookCommands))) ?? {};
+  const last = findings.findIndex(({ source, cause }) => source === nextStep?.source && cause === nextStep.cause);
+  const repairs = (step: StepData) => step.risk !== 'Reads' || isOf(FOLLOWS, step);
+  const { steps = [] } = findings.slice(0, last + 1).find((each) => each.steps.some(repairs)) ?? {};
   return withSequels(steps).flatMap((group): readonly Action[] => {
     const [{ condition, message }] = group;
     if (namesFix.test(message)) return ['fix'];
     if (condition !== undefined && trueConditions?.test(condition) !== true) return [];
-    const advice = firstAdvice([group], { follows: ['PreviewReplacement'] });
+    const advice = firstAdvice([group], { follows: FOLLOWS });
     return advice ? [advice] : [];
   });
 }

@@ -84,14 +84,15 @@ export class Replay {
     return JSON.parse(json.text) as ReportData;
   }
 
-  async #followAdvice({ findings }: ReportData): Promise<Outcome> {
+  async #followAdvice(report: ReportData): Promise<Outcome> {
     const { client } = this.#subject.twin;
     const { lost: before } = await client.finish();
     const actions: string[] = [];
     let works = false;
-    for (const action of actionsOf(findings, this.#incident)) {
+    for (const action of actionsOf(report, this.#incident)) {
       actions.push(action === 'fix' ? 'the fix that it names' : action.line);
-      await (action === 'fix' ? this.#fix() : follow(this.#subject, action));
+      if (action === 'fix') await this.#fix();
+      else if (!(await follow(this.#subject, action))) continue;
       works = await this.#worksWithin(PATIENCE);
       if (works) break;
     }
@@ -135,7 +136,8 @@ export class Replay {
     const [collection = ''] = store.collections;
     return this.#subject.wait(seconds, async () => {
       if (!this.#subject.twin.isReady) return false;
-      this.#isFormed ||= await store.prepare().then(() => true);
+      if (!this.#isFormed) await store.prepare();
+      this.#isFormed = true;
       await Promise.all(site.running().map((pod) => store.write(pod, collection, `check-${pod.uid}`)));
       return isOver(this.#subject);
     });
