@@ -14,11 +14,13 @@ export interface KubeletOptions {
   readonly kubeconfig: string;
   /** The address of the cluster's DNS server. */
   readonly dns: string;
+  /** Replace fields of the KubeletConfiguration. */
+  readonly overrides?: Readonly<Record<string, unknown>>;
 }
 
-export function kubelet({ program, node, folder, kubeconfig, dns }: KubeletOptions): ProcessSpec {
+export function kubelet({ program, node, folder, kubeconfig, dns, overrides }: KubeletOptions): ProcessSpec {
   writeFileSync(join(folder, 'resolv.conf'), '');
-  writeFileSync(join(folder, 'kubelet.yaml'), stringify(settings(folder, dns)));
+  writeFileSync(join(folder, 'kubelet.yaml'), stringify({ ...settings(folder, dns), ...overrides }));
   return {
     name: `kubelet of ${node.name}`,
     file: 'nsenter',
@@ -36,7 +38,7 @@ export function kubelet({ program, node, folder, kubeconfig, dns }: KubeletOptio
   };
 }
 
-function settings(folder: string, dns: string): unknown {
+function settings(folder: string, dns: string): object {
   return {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     kind: 'KubeletConfiguration',

@@ -78,6 +78,13 @@ export class ClusterNode {
     this.#kubelet = this.#options.processes.start(this.#kubeletSpec);
   }
 
+  /** Restarts the kubelet with these fields of its configuration replaced. */
+  async reconfigure(overrides: NonNullable<KubeletOptions['overrides']>): Promise<void> {
+    await this.stopKubelet();
+    const { programs, place, processes } = this.#options;
+    this.#kubelet = processes.start(kubelet({ ...this.#options, program: programs.kubelet, node: place, overrides }));
+  }
+
   /** Silently drops packets from `from` to a pod of this node. Their connections stay open. */
   cut(from: string, pod: string): void {
     run('ip', '-n', this.place.netns, 'rule', 'add', 'from', from, 'to', pod, 'blackhole');
