@@ -9,6 +9,7 @@ import { reportFromRaftCluster } from '../../src/cli/report/from-raft-cluster.ts
 import type { Report } from '../../src/cli/report/report.ts';
 import { projectPod } from '../../src/controller/cache/projections.ts';
 import type { CachedSet } from '../../src/controller/cache/projections.ts';
+import { withFailing } from '../../src/controller/observe/failing-container.ts';
 import type * as k8s from '../../src/kube/models.ts';
 import type { ReadFailure } from '../../src/membership/model/evidence.ts';
 import { newMemory } from '../../src/membership/state/memory.ts';
@@ -55,7 +56,8 @@ export class BrokenStore {
   /** Gives the pod this status in Kubernetes, from which the operator's facts follow. */
   stop(pod: string, status: object): void {
     this.#statuses.set(pod, status);
-    const { ownerUid: _, ...facts } = projectPod(this.#object(pod));
+    const [{ adminPort }, { wall }] = [this.world.settings(), this.world.context().now];
+    const { ownerUid: _, ...facts } = withFailing(projectPod(this.#object(pod)), adminPort, wall);
     this.world.pod(pod, { ...facts, revision: 'old' });
     this.fail(pod, 'unreachable', 'cannot connect. Check the address and port, and that the process is running');
   }
@@ -98,13 +100,14 @@ export class BrokenStore {
 
   #snapshot(): Snapshot {
     const { sets, pods } = this.world.observe();
+    const readAt = this.world.context().now.wall;
     const existing = [...pods].flatMap(([name, facts]): Pod[] => {
       if (facts === 'absent') return [];
       const object = this.#object(name);
       const { spec, status }: k8s.Pod = object;
       const ownerName = name.replace(/-\d+$/, '');
       const phase = facts.crashLooping === true ? 'CrashLoopBackOff' : (textAt(status, 'phase') ?? 'Running');
-      return [{ ...projectPod(object), ...facts, ownerName, spec, status, phase, hasNeverRun: false }];
+      return [{ ...projectPod(object), ...facts, ownerName, spec, status, phase, hasNeverRun: false, readAt }];
     });
     const found = [...sets.values()].flatMap((set) => (set === 'absent' ? [] : { ...set, namespace: 'db' }));
     return snapshotOf('db', found as CachedSet[], new Map(existing.map((pod) => [pod.name, pod])));

@@ -79,6 +79,7 @@ export async function fakeCluster(cluster: Cluster) {
     return all[resource.plural] ?? [];
   };
   const api = {
+    now: Date.now(),
     serves: async () => true,
     allows: async () => true,
     list: async (resource: Resource) => read('list', resource),

@@ -30,6 +30,7 @@ function reportOf({ replicas = 3, pods = replicas, last, status, spec, places }:
     ...places?.[n],
     spec: {},
     hasNeverRun: false,
+    readAt: 0,
     phase: 'Running',
   }));
   const row = {

@@ -236,11 +236,11 @@ async function logOfRestart(downtime: number, pod: object, harness = new Harness
 
 function waitingFor(reason: string) {
   const given = { status: { containerStatuses: [{ name: 'arc', state: { waiting: { reason } } }] } };
-  const { stopped, problem } = projectPod({
+  const { stopped, problem, containers } = projectPod({
     metadata: { name: 'arc-2', uid: 'arc-2', resourceVersion: '1' },
     ...given,
   });
-  return { ...given, stopped, problem };
+  return { ...given, stopped, problem, containers };
 }
 
 test('a normal restart counts its steps, and gives no advice', async () => {

@@ -5,6 +5,8 @@ const memberCauses = [
   'PodNotRunning',
   'OutOfMemory',
   'InitContainerFails',
+  'SidecarFails',
+  'PodNotStarted',
   'PodSilent',
   'PodsNotCreated',
   'VolumesLost',

@@ -66,6 +66,11 @@ export class Api {
     this.#transport = new KubeTransport(connection, createHttpClient, clock, noMetrics);
   }
 
+  /** In wall milliseconds. */
+  get now(): number {
+    return this.#clock.now().wall;
+  }
+
   /** Throws `KubeError` for any failure, a denial included. */
   async get<T extends KubeObject>(resource: Resource<T>, key: ObjectKey): Promise<T> {
     return this.#call('read', async (options) => this.#client.get(resource, key, options));

@@ -12,6 +12,8 @@ export interface Pod extends CachedPod {
   readonly spec: k8s.PodSpec | undefined;
   readonly status?: k8s.PodStatus | undefined;
   readonly hasNeverRun: boolean;
+  /** In wall milliseconds. */
+  readonly readAt: number;
   /** As in the STATUS column of `kubectl get pods`. */
   readonly phase: string;
 }
@@ -34,6 +36,7 @@ export async function listPods(api: Api, namespace: string): Promise<Snapshot['p
         spec: field(object, 'spec'),
         status: field(object, 'status'),
         phase: phaseOf(object),
+        readAt: api.now,
         hasNeverRun: hasNeverRun(field(object, 'status')),
       },
     ]),

@@ -4,6 +4,7 @@ import { evidence, text } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import { memberAdvice } from '../../membership/diagnose/pods/member.ts';
+import { sidecarAdvice } from '../../membership/diagnose/pods/not-running.ts';
 import { showsContact } from '../../membership/state/signs-of-life.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
@@ -73,7 +74,7 @@ export function runningElsewhere(
   return causes;
 }
 
-/** What the operator would advise for each member that is not live. A tunnel that failed says nothing about its member. */
+/** What the operator would advise for each member that is not live, or whose sidecar fails. A tunnel that failed says nothing about its member. */
 export function repairs(
   { unreached }: Inspection,
   cluster: ClusterAssessment,
@@ -82,7 +83,7 @@ export function repairs(
   const entries = cluster.assessments.flatMap((assessment) => {
     const { name, pod = name } = assessment.target;
     const isAssessed = !assessment.live && (down.has(pod) || !unreached.has(pod));
-    const advice = isAssessed ? memberAdvice(assessment, cluster) : undefined;
+    const advice = isAssessed ? memberAdvice(assessment, cluster) : sidecarAdvice(pod, cluster.context);
     return advice === undefined
       ? []
       : [[pod, found('Member', assessment.refusal.reason, withoutDetails(advice), pod)] as const];

@@ -6,11 +6,12 @@ import { step } from '../../api/advice/step.ts';
 import type { CommandKind, OtherCommand } from '../../api/advice/command.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
-import { isContainerCrashLooping } from '../../controller/cache/projections.ts';
+import { withFailing } from '../../controller/observe/failing-container.ts';
 import type * as k8s from '../../kube/models.ts';
-import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
+import { containerCause, setNameOf } from '../../membership/diagnose/pods/not-running.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { nodeLost } from '../../membership/model/pod-problem.ts';
+import type { FailingContainer } from '../../membership/model/pod-problem.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { whyNotRunning } from '../../membership/views/not-running.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
@@ -24,7 +25,7 @@ export interface PodFailure {
   /** A command that shows more. Absent while the pod is only starting or stopping. */
   readonly details?: OtherCommand;
   /** For a failure that says nothing about the store's data. */
-  readonly crash?: 'OutOfMemory' | 'InitContainerFails' | undefined;
+  readonly crash?: ReturnType<typeof containerCause>;
 }
 
 /** By name, the desired pods of a store that are down. */
@@ -37,41 +38,56 @@ export function podFailures(snapshot: Snapshot, settings: Settings): ReadonlyMap
   );
 }
 
-/** The operator's rule decides whether the pod is down. This adds what its cache leaves out, such as exit codes. */
-export function podFailure(pod: Pod | undefined, settings: Settings): PodFailure | undefined {
-  if (!pod) return undefined;
-  const { name, namespace, status, terminating, node } = pod;
+/** The operator's diagnosis decides whether the pod is down, and which container fails. This adds exit codes and messages. */
+export function podFailure(read: Pod | undefined, settings: Settings): PodFailure | undefined {
+  if (!read) return undefined;
+  const pod = withFailing(read, settings.adminPort, read.readAt);
+  const { name, namespace, status, terminating, node, failing } = pod;
   const facts = { sets: new Map(), pods: new Map([[name, pod]]) };
   const notRunning = whyNotRunning(name, { facts, settings, raft: { newest: new Map() } });
   if (!notRunning) return undefined;
   const describe = { kind: 'DescribePod', namespace, pods: [name] } satisfies OtherCommand;
   if (notRunning.reason === nodeLost) return { cause: `Node ${node} is not Ready.`, details: describe };
   if (terminating) return { cause: 'The pod is terminating.' };
-  if (at(status, 'phase') === 'Failed')
-    return { cause: text`The pod has failed${reasonIn(status, 'the kubelet')}`, details: describe };
+  const phase = at(status, 'phase');
+  if (phase === 'Failed' || phase === 'Succeeded') {
+    const ended = phase === 'Failed' ? 'failed' : 'ended';
+    return { cause: text`The pod has ${ended}${reasonIn(status, 'the kubelet')}`, details: describe };
+  }
   const scheduled = listAt(status, 'conditions').find((each) => at(each, 'type') === 'PodScheduled');
   if (at(scheduled, 'status') === 'False')
     return { cause: text`The pod is not scheduled${reasonIn(scheduled, 'the scheduler')}`, details: describe };
+  if (!failing) return { cause: 'The pod has not started yet.' };
+  const { cause, details = describe } = containerFailure(failing, pod);
+  return { cause, details, crash: failing.state === 'exited' ? undefined : containerCause(failing) };
+}
 
-  const unfinished = listAt(status, 'initContainerStatuses').filter(
-    (each) => at(each, 'state', 'terminated', 'exitCode') !== 0,
+function containerFailure(failing: FailingContainer, { name: pod, namespace, status }: Pod): PodFailure {
+  const { name, state, killer } = failing;
+  const subject = `Container ${name}`;
+  const container = [...listAt(status, 'initContainerStatuses'), ...listAt(status, 'containerStatuses')].find(
+    (each) => at(each, 'name') === name,
   );
-  const container = [...unfinished, ...serverStatuses(pod, settings.adminPort)].find(hasFailed);
-  // Otherwise only a sidecar fails.
-  if (container === undefined) return notRunning.isStuck ? undefined : { cause: 'The pod has not started yet.' };
-  const subject = `Container ${textAt(container, 'name')}`;
-  const waiting = at(container, 'state', 'waiting');
+  const log = (isPrevious: boolean) =>
+    ({ kind: 'ShowContainerLog', namespace, pod, container: name, isPrevious }) as const;
+  if (state === 'slow') {
+    return at(container, 'state', 'running') === undefined
+      ? { cause: 'The pod has been starting for over 2 minutes.' }
+      : { cause: `The store has waited for container ${name} for over 2 minutes.`, details: log(false) };
+  }
   const exit = at(container, 'state', 'terminated') ?? at(container, 'lastState', 'terminated');
-  if (exit === undefined || (waiting !== undefined && at(waiting, 'reason') !== 'CrashLoopBackOff'))
-    return { cause: text`${subject} cannot start${reasonIn(waiting, 'the kubelet')}`, details: describe };
-  // The termination message is left out: it can be the end of the log, with whatever the store printed.
+  const waiting = at(container, 'state', 'waiting');
+  // The runtime wrote this message. That of a process that ran can be the end of its log, with whatever it printed.
+  const refusal = at(exit, 'reason') === 'StartError' ? exit : undefined;
+  if (exit === undefined || (state === 'blocked' && (refusal ?? waiting) !== undefined))
+    return { cause: text`${subject} cannot start${reasonIn(refusal ?? waiting, 'the kubelet')}` };
   const how = `exited with code ${Number(at(exit, 'exitCode'))} (${textAt(exit, 'reason') ?? 'Error'})`;
-  const isPrevious = at(container, 'state', 'terminated') === undefined;
-  const ofInit = unfinished.includes(container) ? 'InitContainerFails' : undefined;
+  const isRepeated = state === 'looping' || state === 'crashing';
   return {
-    crash: at(exit, 'reason') === 'OOMKilled' ? 'OutOfMemory' : ofInit,
-    cause: isPrevious ? `${subject} is crash-looping: it ${how}.` : `${subject} ${how}.`,
-    details: { kind: 'ShowContainerLog', namespace, pod: name, container: textAt(container, 'name') ?? '', isPrevious },
+    cause: isRepeated
+      ? sentences(`${subject} is crash-looping: it ${how}.`, killer === 'probe' && 'A failing probe may kill it.')
+      : `${subject} ${how}.`,
+    details: log(at(container, 'state', 'terminated') === undefined),
   };
 }
 
@@ -84,7 +100,7 @@ export function failureFindings(down: ReadonlyMap<string, PodFailure>, repairs: 
     const { crash, details } = down.get(pod) ?? {};
     if (!details || !crash || repairs.some(({ cause, subjects }) => cause === crash && subjects.includes(pod)))
       return [];
-    if (crash === 'InitContainerFails') return [lookAt(pod, details)];
+    if (crash !== 'OutOfMemory') return [lookAt(pod, details)];
     const statefulSet = setNameOf(pod);
     const lead = `Raise the memory limit of that container in the pod template of StatefulSet ${statefulSet}`;
     return [step({ kind: 'RaiseMemoryLimit', statefulSet }, { lead }), { ...lookAt(pod, details), isSequel: true }];
@@ -111,21 +127,6 @@ export function describePodFailure({ cause, details }: PodFailure, finding?: Fin
     details && !hasLook && step(details, { lead: 'For details, run' }),
     finding && wholeMessage(finding),
   );
-}
-
-/** If no container declares the port, any of them may be the store. */
-function serverStatuses({ spec, status }: Pod, adminPort: number): readonly k8s.ContainerStatus[] {
-  const server = listAt(spec, 'containers').find((container) =>
-    listAt(container, 'ports').some((port) => at(port, 'containerPort') === adminPort),
-  );
-  return listAt(status, 'containerStatuses').filter((each) => !server || at(each, 'name') === at(server, 'name'));
-}
-
-/** A container that waits for its turn has not failed. One that crash-loops also runs for moments. */
-function hasFailed(container: k8s.ContainerStatus): boolean {
-  const waiting = textAt(container, 'state', 'waiting', 'reason');
-  if (waiting !== undefined) return !['ContainerCreating', 'PodInitializing'].includes(waiting);
-  return at(container, 'state', 'terminated') !== undefined || isContainerCrashLooping(container);
 }
 
 /** ` (Unschedulable): 0/3 nodes are available.` */

@@ -8,10 +8,11 @@ import { field, jsonField, listAt } from '../../kube/kube-object.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
 import type { ManagerWrite, PodFacts, SetFacts } from '../../membership/model/observation.ts';
-import { parseTime } from '../../ports/wall-time.ts';
 import { bypassRequestOf } from './annotation-keys.ts';
+import { containersOf, timeOf } from './containers.ts';
+import type { CachedContainer } from './containers.ts';
 import { packLabels, selectorText } from './labels.ts';
-import { crashIn, problemIn } from './pod-problem.ts';
+import { problemIn } from './pod-problem.ts';
 import { listIn, seedsIn, startupIn } from './pod-template.ts';
 
 // The caches keep only the fields of a watched object that decisions need.
@@ -38,6 +39,8 @@ export interface CachedPod extends Identified, PodFacts {
   readonly ready: boolean;
   /** See `packLabels`. */
   readonly labels: string;
+  /** Absent if none can be failing. `withFailing` derives `failing` and `crashLooping` from them. */
+  readonly containers?: readonly CachedContainer[];
 }
 
 /** `before` is an earlier version of the object from the same API server, if known. */
@@ -119,6 +122,7 @@ export function projectPod(
   // A pod that has ended keeps its IP in the status, while the address may already belong to another pod.
   const ip = hasEnded(field(object, 'status')) ? undefined : field(field(object, 'status'), 'podIP');
   const stopped = stoppedContainers(object);
+  const containers = hasEnded(field(object, 'status')) ? undefined : containersOf(object);
   const problem = problemIn(field(object, 'status'));
   const createdAt = timeOf(object.metadata.creationTimestamp);
   const startedAt = latestStart(field(object, 'status'));
@@ -144,11 +148,10 @@ export function projectPod(
     ...(hasEmptyDir(field(object, 'spec')) && isOnPvc !== true && { hasEmptyDir: true }),
     ...(isOnPvc === false && { hasDataOutsidePvcs: true }),
     ready: isReady(field(object, 'status')),
-    ...(isCrashLooping(field(object, 'status')) && { crashLooping: true }),
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
     ...(createdAt !== undefined && { createdAt }),
-    ...crashIn(field(object, 'status')),
+    ...(containers && { containers }),
     ...(startedAt > 0 && { startedAt }),
     ...(startingSince !== undefined && { startingSince }),
   };
@@ -217,21 +220,6 @@ function numberOr(value: number | undefined, otherwise: number): number {
   return typeof value === 'number' ? value : otherwise;
 }
 
-/**
- * The kubelet resets its restart backoff after a run this long. A start script that hangs until a probe kills it runs for
- * minutes. Milliseconds.
- */
-const shortRun = 600_000;
-/** The kubelet restarts a container immediately, so one early exit is not yet a crash loop. */
-const minRestarts = 2;
-
-/** Whether a container of the pod has restarted repeatedly, and its last run was short. */
-function isCrashLooping(podStatus: k8s.PodStatus | undefined): boolean {
-  return (['containerStatuses', 'initContainerStatuses'] as const).some((name) =>
-    listIn(field(podStatus, name)).some(isContainerCrashLooping),
-  );
-}
-
 /** Whether the pod is Failed or Succeeded, and so will not run again. */
 function hasEnded(podStatus: k8s.PodStatus | undefined): boolean {
   const phase = field(podStatus, 'phase');
@@ -253,18 +241,6 @@ function stoppedContainers(pod: k8s.Pod): PodFacts['stopped'] {
   return listIn(field(field(pod, 'spec'), 'containers'))
     .filter((container) => stopped.includes(field(container, 'name')))
     .flatMap((container) => listIn(field(container, 'ports')).map((port) => Number(field(port, 'containerPort'))));
-}
-
-export function isContainerCrashLooping(container: k8s.ContainerStatus): boolean {
-  const restarts = field(container, 'restartCount');
-  if (typeof restarts !== 'number' || restarts < minRestarts) return false;
-  const last = field(field(container, 'lastState'), 'terminated');
-  const [start, end] = [timeOf(field(last, 'startedAt')), timeOf(field(last, 'finishedAt'))];
-  return start !== undefined && end !== undefined && end - start <= shortRun;
-}
-
-export function timeOf(time: string | undefined): number | undefined {
-  return typeof time === 'string' ? parseTime(time) : undefined;
 }
 
 /** This operator's field manager. */

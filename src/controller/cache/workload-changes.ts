@@ -18,7 +18,6 @@ export function isSamePod(before: CachedPod, after: CachedPod): boolean {
     before.ip === after.ip &&
     before.ownerUid === after.ownerUid &&
     before.ready === after.ready &&
-    before.crashLooping === after.crashLooping &&
     before.problem === after.problem
   );
 }

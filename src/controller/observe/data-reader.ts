@@ -19,6 +19,7 @@ import type { Caches } from '../cache/caches.ts';
 import type { ReadableCluster } from '../cache/projections.ts';
 import { DiskReader } from './disk-reader.ts';
 import { factsOf } from './facts.ts';
+import { withFailingContainers } from './failing-container.ts';
 import type { StorePoller } from './poller.ts';
 
 /** Reads where the members' data is and whether it is intact: PVCs, volumes, hashes and shards. */
@@ -56,7 +57,7 @@ export class DataReader {
     const skipped = comparesData ? ({ comparison: { kind: 'skipped' } } as const) : {};
     if (isSettled && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
     const settings = settingsOf(namespace, spec);
-    const facts = factsOf(this.#caches, cluster, readings, access);
+    const facts = withFailingContainers(factsOf(this.#caches, cluster, readings, access), this.#clock);
     const raft = buildRaftState(facts, settings, this.#clock.now().monotonic);
     const names = new Set([...pvcsOfInterest(facts, settings), ...pvcsOfVoters(facts, settings, raft, comparesData)]);
     // Without a leader PVCs only decide the advice, and pods that are recreated in a loop cause many reconciles.

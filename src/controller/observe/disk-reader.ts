@@ -10,7 +10,7 @@ import type { DisksOfInterest } from '../../membership/assess/storage.ts';
 import type { DiskFacts, Facts, PodDisk, UnknownDisk, Volume } from '../../membership/model/observation.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { isStoreContainer, listIn } from '../cache/pod-template.ts';
-import { timeOf } from '../cache/projections.ts';
+import { timeOf } from '../cache/containers.ts';
 
 /** Milliseconds per read. Three run in sequence, and the fence allows 3 s in total. */
 const timeout = 800;

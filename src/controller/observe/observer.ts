@@ -28,6 +28,7 @@ import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { raftClusters } from '../cache/resource.ts';
 import { DataReader } from './data-reader.ts';
 import { factsOf } from './facts.ts';
+import { withFailingContainers } from './failing-container.ts';
 import { StorePoller } from './poller.ts';
 import { ReplicaReader } from './replica-reader.ts';
 import { StorageReader } from './storage-reader.ts';
@@ -86,7 +87,7 @@ export class Observer {
 
   /** Observes the caches only, without querying the store. */
   withoutPoll(cluster: CachedCluster): CachedObservation {
-    return { freshness: 'cached', ...this.#withBudgets(cluster, factsOf(this.#caches, cluster, [])) };
+    return { freshness: 'cached', ...this.#withBudgets(cluster, this.#factsOf(cluster, [])) };
   }
 
   async cached(
@@ -115,7 +116,7 @@ export class Observer {
       ? await this.#data.readPlacement(cluster, access, readings, signal)
       : undefined;
     const now = this.#latest(cluster);
-    const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access, steady));
+    const facts = this.#withBudgets(now, this.#factsOf(now, readings, access, steady));
     const observation = {
       ...facts,
       ...(storage && { storage }),
@@ -159,7 +160,7 @@ export class Observer {
       ...names.map(async (set) => this.#get(statefulSets, namespace, set, signal)),
     ]);
     const now = readsCluster ? expectSameSpec(cluster, object) : this.#latest(cluster);
-    const facts = this.#withBudgets(now, factsOf(this.#caches, now, readings, access));
+    const facts = this.#withBudgets(now, this.#factsOf(now, readings, access));
     const fresh = new Map(names.map((set, index) => [set, this.#expectSameSet(namespace, set, sets[index])]));
     const pods = new Map<string, PodFacts | 'absent'>(facts.pods);
     if (absentPod !== undefined) pods.set(absentPod, pod ? projectPod(pod) : 'absent');
@@ -190,6 +191,10 @@ export class Observer {
       signal,
       confirmed,
     );
+  }
+
+  #factsOf(cluster: CachedCluster, readings: Facts['readings'], access?: AdminAccess, isAtRest?: boolean): Facts {
+    return withFailingContainers(factsOf(this.#caches, cluster, readings, access, isAtRest), this.#clock);
   }
 
   /** Always from the cache: every write of a budget is conditional on an uncached read. */

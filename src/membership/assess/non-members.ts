@@ -1,4 +1,5 @@
 import { podOfMember } from '../model/identity.ts';
+import { hasCrashLoop } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import { sizeToKeep } from '../views/size.ts';
@@ -27,6 +28,6 @@ export function sizeWithoutNonMembers(
 /** Such a pod may become a voter before the status shows it, or while it terminates. */
 export function isStarting(name: string, { facts, now }: Pick<Context, 'facts' | 'now'>): boolean {
   const pod = facts.pods.get(name);
-  if (typeof pod !== 'object' || pod.ip === null || pod.stopped === 'all' || pod.crashLooping === true) return false;
+  if (typeof pod !== 'object' || pod.ip === null || pod.stopped === 'all' || hasCrashLoop(pod)) return false;
   return pod.startedAt === undefined || now.wall < pod.startedAt + joinWindow;
 }

@@ -3,6 +3,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
 import type { DataComparison, DataPlacement, Reading, RemovalEffect, ReplicaPlacement } from './evidence.ts';
+import type { FailingContainer } from './pod-problem.ts';
 import type { Settings } from './settings.ts';
 import type { JoinAdvice, Startup } from './startup.ts';
 import type { PodStorage, PvcFacts } from './storage.ts';
@@ -188,7 +189,7 @@ export interface PodFacts extends Placement {
   readonly hasDataOutsidePvcs?: boolean;
   /** A Ready pod need not be a live voter. The disruption guard reads this, because Kubernetes counts by it. No removal does. */
   readonly ready?: boolean;
-  /** A container has restarted repeatedly and exited soon each time. No removal depends on it. */
+  /** The store's own container is `looping`. No removal depends on it. */
   readonly crashLooping?: boolean;
   /** The kubelet reports that no container runs, or not those that declare these ports. No removal depends on it. */
   readonly stopped?: 'all' | readonly number[];
@@ -196,10 +197,8 @@ export interface PodFacts extends Placement {
   readonly problem?: string;
   /** In wall milliseconds of the API server. No removal depends on it. */
   readonly createdAt?: number;
-  /** The container that is not Ready and was last killed for lack of memory. Only for advice. */
-  readonly outOfMemory?: string;
-  /** The init container that fails for another cause. Only for advice. */
-  readonly failingInit?: string;
+  /** No removal depends on it. */
+  readonly failing?: FailingContainer;
   /** When its newest running container started, in wall milliseconds of the node. No removal depends on it. */
   readonly startedAt?: number;
   /** Since when it has been starting, if it has not been Ready since, in wall milliseconds of the node. No removal depends on it. */
@@ -264,6 +263,11 @@ export function isDesired(podOrdinal: PodOrdinal | undefined, { sets }: Pick<Fac
 export function isCrashLooping(pod: string, { pods }: Pick<Facts, 'pods'>): boolean {
   const found = pods.get(pod);
   return typeof found === 'object' && found.crashLooping === true;
+}
+
+/** Also true if it is an init container or a sidecar that crash-loops. */
+export function hasCrashLoop({ crashLooping, failing }: PodFacts): boolean {
+  return crashLooping === true || failing?.state === 'looping';
 }
 
 export function desiredPodsOf({ name, start, replicas }: SetFacts): readonly string[] {

@@ -29,20 +29,21 @@ export interface NotRunning {
 export function whyNotRunning(name: string, { facts, settings, raft }: PodEvidence): NotRunning | undefined {
   const pod = facts.pods.get(name);
   if (typeof pod !== 'object' || (raft.newest.has(name) && !isSilent(name, raft))) return undefined;
-  const { problem, stopped = [], terminating } = pod;
+  const { problem, stopped = [], terminating, failing } = pod;
   const stuck = (reason: string) => ({ pod: name, reason, isStuck: true });
   if (problem === nodeLost) return stuck(problem);
   // A stopped sidecar is not enough.
   const isStopped = stopped === 'all' || stopped.includes(settings.adminPort);
   if (!isStopped && !isCrashing(pod)) return undefined;
   if (terminating) return { pod: name, reason: 'Terminating', isStuck: false };
-  const reason = problem ?? (pod.crashLooping === true ? crashLoop : undefined);
+  if (failing?.state === 'exited') return { pod: name, reason: 'Restarting', isStuck: false };
+  const reason = failing?.problem ?? problem ?? (pod.crashLooping === true ? crashLoop : undefined);
   return reason === undefined ? { pod: name, reason: 'Pending', isStuck: false } : stuck(reason);
 }
 
-/** Such a container also runs for moments. While another container is stopped, that one is taken to crash. */
-function isCrashing({ crashLooping, ready, stopped }: PodFacts): boolean {
-  return crashLooping === true && ready !== true && stopped === undefined;
+/** Such a container also runs for moments. */
+function isCrashing({ crashLooping, ready }: PodFacts): boolean {
+  return crashLooping === true && ready !== true;
 }
 
 /** The pod was queried, and nothing in it responded. */

@@ -3,26 +3,6 @@ import { expect, test } from '@jest/globals';
 import { projectPod } from '../../../src/controller/cache/projections.ts';
 import { pod } from '../fakes/objects.ts';
 
-const ran = (seconds: number): object => ({
-  terminated: {
-    startedAt: '2027-01-31T12:00:00Z',
-    finishedAt: new Date(Date.UTC(2027, 0, 31, 12, 0, seconds)).toISOString(),
-  },
-});
-const container = { restartCount: 2, lastState: ran(30) };
-
-test.each([
-  ['restarted twice and exited within a minute', { containerStatuses: [container] }, true],
-  ['crash-loops as an init container', { initContainerStatuses: [container] }, true],
-  ['exited once', { containerStatuses: [{ ...container, restartCount: 1 }] }, undefined],
-  ['hung until its liveness probe killed it', { containerStatuses: [{ ...container, lastState: ran(240) }] }, true],
-  ['ran for over ten minutes', { containerStatuses: [{ ...container, lastState: ran(601) }] }, undefined],
-  ['never exited', { containerStatuses: [{ restartCount: 0, lastState: {} }] }, undefined],
-  ['has no status yet', undefined, undefined],
-])('detects whether a pod is crash-looping if its container %s', (_, status, expected) => {
-  expect(projectPod({ ...pod('arc-0'), status }).crashLooping).toBe(expected);
-});
-
 const [running, waiting] = [{ running: {} }, { waiting: { reason: 'CrashLoopBackOff' } }];
 const states = (store: object | undefined, sidecar: object) => ({
   phase: 'Running',

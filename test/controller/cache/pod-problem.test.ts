@@ -40,30 +40,3 @@ test.each([
 ])('the problem of a pod that %s', (_, status, expected) =>
   expect(projectPod({ ...pod('arc-0'), status }).problem).toBe(expected),
 );
-
-const oom = { terminated: { exitCode: 137, reason: 'OOMKilled' } };
-const error = { terminated: { exitCode: 1, reason: 'Error' } };
-const done = { terminated: { exitCode: 0 } };
-const backsOff = (name: string, lastState: object) => ({
-  name,
-  state: { waiting: { reason: 'CrashLoopBackOff' } },
-  lastState,
-});
-
-test.each<[string, object[], object[], { outOfMemory?: string; failingInit?: string }]>([
-  ['was just OOMKilled', [], [{ name: 'etcd', state: oom }], { outOfMemory: 'etcd' }],
-  ['waits after it was OOMKilled', [], [backsOff('etcd', oom)], { outOfMemory: 'etcd' }],
-  ['runs for a moment', [], [{ name: 'etcd', state: { running: {} }, lastState: oom }], { outOfMemory: 'etcd' }],
-  ['has recovered', [], [{ name: 'etcd', ready: true, state: { running: {} }, lastState: oom }], {}],
-  ['exits by itself', [], [backsOff('etcd', error)], {}],
-  ['exits beside a sidecar that was OOMKilled', [], [backsOff('backup', oom), backsOff('etcd', error)], {}],
-  ['waits for a failing init container', [{ name: 'a', state: done }, backsOff('b', error)], [], { failingInit: 'b' }],
-  ['waits for an init container that was OOMKilled', [backsOff('a', oom)], [], { outOfMemory: 'a' }],
-  ['follows an init container that failed once', [{ name: 'a', state: done, lastState: error }], [], {}],
-])('the cause of the crashes of a store that %s', (_, initContainerStatuses, containerStatuses, expected) => {
-  const { outOfMemory, failingInit } = projectPod({
-    ...pod('arc-0'),
-    status: { initContainerStatuses, containerStatuses },
-  });
-  expect({ outOfMemory, failingInit }).toEqual(expected);
-});

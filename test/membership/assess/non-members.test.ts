@@ -21,6 +21,7 @@ test.each([
   ['were not created', 3, 'absent'],
   ['are Pending', 3, pending],
   ['cannot start their containers', 3, { stopped: 'all' }],
+  ['have a sidecar that crash-loops', 3, { failing: { name: 'proxy', role: 'sidecar', state: 'looping' } }],
   ['are crash-looping', 3, { crashLooping: true }],
   ['have not joined within 30 s', 3, { startedAt: wall - 30_000 }],
   ['have just started', 7, { startedAt: wall - 29_000 }],

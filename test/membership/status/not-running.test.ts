@@ -61,7 +61,7 @@ describe.each([
   );
 
   test.each([[[9090]], [[]]])('a failing sidecar with the ports %j is no evidence', (stopped) => {
-    const sidecar = { ...crashing, crashLooping: true, stopped };
+    const sidecar = { ...crashing, crashLooping: false, stopped };
     expect(ready(down(given(), sidecar, 'arc-1', 'arc-2'))).not.toContain('Not running');
   });
 });

@@ -10,6 +10,12 @@ const describeStatefulSet = stored(
   ({ namespace, statefulSet }, { kubectl }) => kubectl`describe statefulset ${statefulSet} -n ${namespace}`,
 );
 
+const describePod = stored(
+  'Reads',
+  named('namespace', 'pods'),
+  ({ namespace, pods }, { kubectl }) => kubectl`describe pod ${pods} -n ${namespace}`,
+);
+
 /** For a cause without a known remedy. Any other step says more. */
 export const lookCommands = {
   LookAtPod: stored(
@@ -17,17 +23,14 @@ export const lookCommands = {
     named('namespace', 'pods'),
     ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} --tail=50`,
   ),
+  LookAtEvents: describePod,
   LookAtStatefulSet: describeStatefulSet,
 } as const;
 
 /** Steps that only read. */
 export const inspectCommands = {
   ...lookCommands,
-  DescribePod: stored(
-    'Reads',
-    named('namespace', 'pods'),
-    ({ namespace, pods }, { kubectl }) => kubectl`describe pod ${pods} -n ${namespace}`,
-  ),
+  DescribePod: describePod,
   DescribeStatefulSet: describeStatefulSet,
   DescribeRaftCluster: stored(
     'Reads',
@@ -41,11 +44,12 @@ export const inspectCommands = {
   ),
   ShowPreviousLog: stored(
     'Reads',
-    named('namespace', 'pods'),
-    ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods} --previous`,
+    named('namespace', 'pods').and(z.object({ values: stepNames.pods.length(1).optional() })),
+    ({ namespace, pods, values: container }, { kubectl }) =>
+      kubectl`logs -n ${namespace} ${pods} ${container ? ['-c', ...container] : []} --previous`,
   ),
   ReadLogs: stored('Reads', named('namespace'), () => undefined),
-  // Without `--previous`, the kubelet shows the last run of a container that waits, and that also works after its first.
+  // Also for a sidecar. Without `--previous`, the kubelet shows the last run of a container that waits, and that also works after its first.
   ShowInitLog: stored(
     'Reads',
     named('namespace', 'pods').and(z.object({ values: stepNames.pods.length(1) })),

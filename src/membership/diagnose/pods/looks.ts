@@ -3,7 +3,7 @@ import { step } from '../../../api/advice/step.ts';
 import type { Step } from '../../../api/advice/step.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Context } from '../../state/context.ts';
-import { desiredPods } from '../../views/not-running.ts';
+import { desiredPods, whyNotRunning } from '../../views/not-running.ts';
 import { setNameOf } from './not-running.ts';
 
 /** These end by themselves, or were requested. */
@@ -36,7 +36,12 @@ function podsToLookAt({ source, subjects }: Finding, { context, assessments }: C
   return [...pods.filter((pod) => context.raft.views.every((each) => each.pod !== pod)), ...pods];
 }
 
-function lookAt(pod: string, { facts, settings: { namespace } }: Context): Step {
+function lookAt(pod: string, context: Context): Step {
+  const { facts } = context;
+  const { namespace } = context.settings;
+  // A container that has not started has no log.
+  if (whyNotRunning(pod, context)?.reason === 'Pending')
+    return step({ kind: 'LookAtEvents', namespace, pods: [pod] }, { lead: `To see why ${pod} has not started, run` });
   return typeof facts.pods.get(pod) === 'object'
     ? step({ kind: 'LookAtPod', namespace, pods: [pod] }, { lead: `To see what ${pod} reports, run` })
     : step(

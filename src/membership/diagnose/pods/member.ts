@@ -10,6 +10,7 @@ import { rejoiningOf, templateSymptom, unknownStartup } from '../../assess/rejoi
 import { isCrashLooping } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
 import type { Target } from '../../state/target.ts';
+import { crashLogAdvice, sidecarAdvice } from './not-running.ts';
 import { stopVerdict } from './stop-verdict.ts';
 import { promotionAdvice, rejoinAdvice, templateAdvice } from './rejoin.ts';
 import { catchUpAdvice, damagedData, otherCauseAdvice, repairAdvice, replaceStep, revertAdvice } from './repair.ts';
@@ -27,7 +28,10 @@ export function memberAdvice(
     return lostDiskAdvice(target, cluster);
   const leftOver = live ? undefined : leftOverAdvice(target, context);
   if (leftOver !== undefined || !podOrdinal || !isExpectedBack(target, context)) return leftOver;
-  if (live) return suffrage === 'Voter' ? catchUpAdvice(id, pod, context) : promotionAdvice(id, podOrdinal, context);
+  if (live) {
+    const own = suffrage === 'Voter' ? catchUpAdvice(id, pod, context) : promotionAdvice(id, podOrdinal, context);
+    return own ?? sidecarAdvice(pod, context);
+  }
   const neverRan = context.raft.configuration.some((member) => member.id === id && member.neverRan === true);
   const isCrashing = isCrashLooping(pod, context.facts);
   if (!neverRan && suffrage === 'Voter') return context.state.leader && repairAdvice(pod, context);
@@ -38,8 +42,8 @@ export function memberAdvice(
   return rejoining && (rejoining.cause !== 'Unverified' || isCrashing) ? rejoinAdvice(rejoining, cluster) : undefined;
 }
 
-function crashingLearnerAdvice(pod: string, { settings: { namespace } }: Context): Message {
-  const log = step({ kind: 'ShowPreviousLog', namespace, pods: [pod] }, { lead: 'Check its log:' });
+function crashingLearnerAdvice(pod: string, context: Context): Message {
+  const log = crashLogAdvice(pod, { lead: 'Check its log:' }, context);
   return text`Pod ${pod} has restarted repeatedly. ${log}`;
 }
 
@@ -55,7 +59,7 @@ function lostDiskAdvice({ id, pod: name, podOrdinal }: Target, cluster: ClusterA
     `Pod ${pod} is crash-looping and may have lost its volume.`,
     revertAdvice({ pod }, context),
     replaceStep(pod, { condition: damagedData }, context),
-    step({ kind: 'ShowPreviousLog', ...about }, { lead: 'Check', tail: ` (${runbook}).` }),
+    crashLogAdvice(pod, { lead: 'Check', tail: ` (${runbook}).` }, context),
   );
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   // Only its listed member keeps an empty pod from starting a second cluster.

@@ -2,9 +2,8 @@ import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
-import { crashLoop } from '../../model/pod-problem.ts';
 import type { Rejoining } from '../../model/symptoms.ts';
-import { detailsStep } from './not-running.ts';
+import { crashLogAdvice } from './not-running.ts';
 import { rejoinAdvice } from './rejoin.ts';
 import { deletePodsStep, otherCauseAdvice, replaceStep } from './repair.ts';
 
@@ -17,8 +16,8 @@ export function crashesOutsideAdvice(
   const { context } = cluster;
   const other = otherCauseAdvice(pod, context);
   if (other !== undefined) return other;
-  const log = detailsStep({ pod, reason: crashLoop }, 'Check', context);
-  if (!rejoining) return text`${log}`;
+  const log = crashLogAdvice(pod, { lead: 'Check' }, context);
+  if (!rejoining) return log;
   const replace = replaceStep(pod, { condition: 'If its log says that it was removed' }, context);
   return sentences(replace, log, rejoinAdvice(rejoining, cluster));
 }

@@ -10,12 +10,12 @@ import { longestLockout, longestLoginPause } from '../../model/settings.ts';
 import type { Settings } from '../../model/settings.ts';
 import { leaderlessVoters } from '../../views/leaderless-voters.ts';
 import type { LeaderlessVoters } from '../../views/leaderless-voters.ts';
-import { stuckPods } from '../../views/not-running.ts';
+import { desiredPods, stuckPods } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
 import { presumedVoters, startBlocker } from '../../views/presumed-voters.ts';
 import type { Blocker } from '../../views/presumed-voters.ts';
 import type { RaftState } from '../../views/raft-state.ts';
-import { notRunningAdvice } from './not-running.ts';
+import { notRunningAdvice, sidecarAdvice } from './not-running.ts';
 import { opening, revertAdvice, unhangStep } from './repair.ts';
 import type { Opening } from './repair.ts';
 import { votersOf } from './voters.ts';
@@ -90,8 +90,13 @@ function downAdvice(present: LeaderlessVoters, needed: number, cluster: ClusterA
     { kind: 'ShowLog', namespace: context.settings.namespace, pods: [firstHung] },
     { lead: 'Keep their PVCs, and check their nodes, the network and' },
   );
+  const sidecar = firstSidecarAdvice(names, context);
   const state = `Pods that run but do not respond may hang or be cut off: ${someOf(names)}.`;
-  return sentences(text`${diagnosed('PodSilent', names)}${state}`, unhangStep(names, cluster), check);
+  return sentences(text`${diagnosed('PodSilent', names)}${state}`, sidecar, unhangStep(names, cluster), check);
+}
+
+function firstSidecarAdvice(pods: readonly string[], evidence: PodEvidence): Message | undefined {
+  return pods.map((pod) => sidecarAdvice(pod, evidence)).find((advice) => advice !== undefined);
 }
 
 function startAdvice(pod: NotRunning, evidence: PodEvidence): Message {
@@ -115,6 +120,8 @@ function unsealStep({ namespace }: Settings): Step {
 export function podAdvice(evidence: PodEvidence): Message | undefined {
   const [stuck] = stuckPods(evidence);
   if (stuck) return startAdvice(stuck, evidence);
+  const sidecar = firstSidecarAdvice(desiredPods(evidence), evidence);
+  if (sidecar !== undefined) return sidecar;
   const blocker = startBlocker(evidence);
   const lead = 'the store never starts: recreate the StatefulSet';
   return blocker && blockerAdvice(blocker, { condition: 'If the readiness probe needs quorum' }, lead);

@@ -14,7 +14,14 @@ import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { failureOf, whyNotRunning } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
 import { judgedStep, stopVerdict } from './stop-verdict.ts';
-import { crashAdvice, crashOf, detailsStep, notRunningAdvice, setNameOf } from './not-running.ts';
+import {
+  containerAdvice,
+  detailsAdvice,
+  failingIn,
+  notRunningAdvice,
+  setNameOf,
+  sidecarAdvice,
+} from './not-running.ts';
 
 /** Neither a crash nor a pod without a node shows that the data is gone, so the advice is conditional. */
 export const damagedData = 'If its log shows lost or damaged data';
@@ -29,36 +36,32 @@ const whyLead = 'To see why the pod does not run, check';
 /** For the pod of a voter that is not live beside a leader. No command in it deletes data. */
 export function repairAdvice(pod: string, context: Context): Message | undefined {
   const notRunning = whyNotRunning(pod, context);
-  if (!notRunning) return runningPodAdvice(pod, context);
+  if (!notRunning) return sentences(sidecarAdvice(pod, context), runningPodAdvice(pod, context)) || undefined;
+  const ofContainer = containerAdvice(pod, context);
+  if (ofContainer !== undefined)
+    return sentences(ofContainer, revertAdvice(notRunning, context), withNewLimit(pod, context));
   if (!notRunning.isStuck) return undefined;
-  const crash = crashAdvice(pod, context);
-  if (crash !== undefined) return sentences(crash, revertAdvice(notRunning, context), afterCrash(pod, context));
   const condition = dataLossSigns[notRunning.reason];
   const steps = sentences(
     revertAdvice(notRunning, context),
     condition && replaceStep(pod, { condition }, context),
-    detailsStep(notRunning, whyLead, context),
+    detailsAdvice(notRunning, whyLead, context),
   );
   return text`${diagnosed('PodNotRunning', [pod])}${steps}`;
 }
 
-/** A StatefulSet may wait forever for a pod that is not Ready, instead of updating it. An init container may check the data. */
-function afterCrash(pod: string, context: Context): Step {
-  return crashOf(pod, context).outOfMemory === undefined
-    ? replaceStep(pod, { condition: damagedData }, context)
-    : restartStep(
-        pod,
-        { condition: 'If the pod keeps its old limit', lead: 'restart it with', isSequel: true },
-        context,
-      );
+/** A StatefulSet may wait forever for a pod that is not Ready, instead of updating it. */
+function withNewLimit(pod: string, context: Context): Step | undefined {
+  const wording = { condition: 'If the pod keeps its old limit', lead: 'restart it with', isSequel: true } as const;
+  return failingIn(pod, context)?.killer === 'memory' ? restartStep(pod, wording, context) : undefined;
 }
 
-/** Undefined unless Kubernetes reports why the pod does not run, and that is no sign of lost data. */
+/** Undefined unless Kubernetes reports what fails in the pod, and that is no sign of lost data. */
 export function otherCauseAdvice(pod: string, context: Context): Message | undefined {
   const notRunning = whyNotRunning(pod, context);
-  if (notRunning?.isStuck !== true) return undefined;
+  if (notRunning?.isStuck !== true) return containerAdvice(pod, context);
   return notRunning.reason in dataLossSigns
-    ? crashAdvice(pod, context)
+    ? containerAdvice(pod, context)
     : notRunningAdvice(notRunning, whyLead, context);
 }
 

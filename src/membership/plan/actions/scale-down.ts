@@ -6,7 +6,7 @@ import { firstFailure } from '../../model/check.ts';
 import type { Refusal } from '../../model/check.ts';
 import { symptom } from '../../model/explanation.ts';
 import type { Explanation } from '../../model/explanation.ts';
-import { desiredPodsOf } from '../../model/observation.ts';
+import { desiredPodsOf, hasCrashLoop } from '../../model/observation.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import { allLive, stepDownChecks } from '../step/checks.ts';
 import { blocked, lastMember, lastPodOf, waiting } from '../step/context.ts';
@@ -101,7 +101,7 @@ function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
     symptom({ kind: 'LastPodMayJoin', size: { statefulSet: set.name, replicas: step.to }, isGuarded: isRefused }),
   );
   const found = facts.pods.get(pod);
-  return typeof found === 'object' && found.crashLooping ? blocked(message) : waiting(message);
+  return typeof found === 'object' && hasCrashLoop(found) ? blocked(message) : waiting(message);
 }
 
 /** A scale-down that would run out of room does not start. The evacuation checks cover a single step. */

@@ -31,7 +31,8 @@ function hasNewTemplate(name: string, set: SetFacts, { facts }: Context): boolea
 }
 
 function failsAtStart(name: string, { facts, now }: Context): boolean {
-  const { crashLooping, problem, startingSince = Infinity } = runningPod(name, facts) ?? {};
+  const { crashLooping, failing, problem, startingSince = Infinity } = runningPod(name, facts) ?? {};
   if (problem === nodeLost) return false;
-  return crashLooping === true || problem !== undefined || now.wall >= startingSince + joinWindow;
+  const isLooping = crashLooping === true || failing?.state === 'looping';
+  return isLooping || problem !== undefined || now.wall >= startingSince + joinWindow;
 }

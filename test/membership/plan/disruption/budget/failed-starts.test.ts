@@ -59,6 +59,7 @@ describe('with one template', () => {
     );
 
   test.each<[string, number, (now: number) => Partial<PodFacts>]>([
+    ['has a sidecar that crash-loops', 0, () => ({ failing: { name: 'proxy', role: 'sidecar', state: 'looping' } })],
     ['crash-loops', 0, () => ({ crashLooping: true })],
     ['cannot pull its image', 0, () => ({ problem: 'ImagePullBackOff' })],
     ['has been starting for 30 s', 0, (now) => ({ startingSince: now - 30_000 })],
