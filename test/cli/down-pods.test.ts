@@ -137,9 +137,9 @@ const lostDisk = {
 };
 
 test.each([
-  [raftCluster(), /^db-2: Not live\. Container etcd is crash-looping.*--previous`\.$/],
+  [raftCluster(), /^db-2: Not live\. Container etcd is crash-looping.* -c etcd`\.$/],
   [withFindings(raftCluster(), lostDisk), /OOMKilled.* lost its volume\.$/],
-  [withFindings(raftCluster({ message: 'An older operator.' })), /--previous`\. An older operator\.$/],
+  [withFindings(raftCluster({ message: 'An older operator.' })), / -c etcd`\. An older operator\.$/],
 ])('check fails for a member that is not live (%#)', async (object, cause) => {
   const { api } = await statusOf('RaftCluster', { 2: withContainers(crashed) });
   const result = (await checkRaftCluster(api, object, [])).find(

@@ -87,7 +87,8 @@ function containerFailure(failing: FailingContainer, { name: pod, namespace, sta
     cause: isRepeated
       ? sentences(`${subject} is crash-looping: it ${how}.`, killer === 'probe' && 'A failing probe may kill it.')
       : `${subject} ${how}.`,
-    details: log(at(container, 'state', 'terminated') === undefined),
+    // The current log of a container that is down is that of its last run.
+    details: log(at(container, 'state', 'running') !== undefined),
   };
 }
 

@@ -67,7 +67,7 @@ test('a member whose init container fails is not taken to have lost its volume',
 test('the log of a store behind a proxy names its container, and a probe may be what kills it', () => {
   const facts = failing('etcd', 'store', { needsName: true, killer: 'probe' });
   expect(adviceAfter('comparison', (world) => stop(world, 'db-1', facts)).steps.slice(1)).toEqual([
-    'kubectl logs -n db db-1 -c etcd --previous',
+    'kubectl logs -n db db-1 -c etcd',
     describePod,
   ]);
 });

@@ -28,7 +28,7 @@ test('a member whose desired pod crash-loops may have lost its disk, and the sta
     live: false,
     message: expect.stringContaining(
       'Pod etcd-2 is crash-looping and may have lost its volume. If its log shows lost or damaged data, get the steps ' +
-        'that replace its member from `kubectl raft status arc -n db --replace etcd-2`. Check `kubectl logs -n db etcd-2 --previous` ' +
+        'that replace its member from `kubectl raft status arc -n db --replace etcd-2`. Check `kubectl logs -n db etcd-2` ' +
         `(docs/runbooks/lost-disk.md). If the volume is lost, do not wait: run \`etcdctl member remove ${world.id('etcd-2')} && ` +
         'kubectl delete pod etcd-2 -n db`. Never delete a volume that may hold the only good copy.',
     ),
@@ -59,7 +59,7 @@ test('a learner whose pod crash-looped until it was added is not advised to be r
   const row = rowOf(world.hangs('etcd-2').pod('etcd-2', { crashLooping: true }));
   expect(row).toMatchObject({
     reason: 'InRange',
-    message: expect.stringMatching(/restarted repeatedly\. Check its log: `kubectl logs -n db etcd-2 --previous`\.$/),
+    message: expect.stringMatching(/restarted repeatedly\. Check its log: `kubectl logs -n db etcd-2`\.$/),
   });
 });
 

@@ -37,8 +37,8 @@ function ready(world: Cluster): string {
 }
 
 const problems: readonly (readonly [reason: string, facts: Partial<PodFacts>, command: string])[] = [
-  ['CrashLoopBackOff', crashing, 'kubectl logs -n db arc-1 --previous'],
-  ['CrashLoopBackOff', { crashLooping: true, ready: false }, 'kubectl logs -n db arc-1 --previous'],
+  ['CrashLoopBackOff', crashing, 'kubectl logs -n db arc-1'],
+  ['CrashLoopBackOff', { crashLooping: true, ready: false }, 'kubectl logs -n db arc-1'],
   ['Unschedulable', waiting('Unschedulable'), 'kubectl describe pod arc-1 -n db'],
   ['ImagePullBackOff', { ...waiting('ImagePullBackOff'), stopped: [8000] }, 'kubectl describe pod arc-1 -n db'],
   ['NodeLost', { problem: 'NodeLost', ready: false, terminating: true }, 'kubectl describe pod arc-1 -n db'],

@@ -179,7 +179,7 @@ describe('a desired pod whose member something else removed', () => {
       .voters(3)
       .hangs('etcd-3');
   const crashLooping =
-    /^CrashLooping: The pod is crash-looping and is not a member\. .*Check `kubectl logs -n db etcd-3 --previous`/;
+    /^CrashLooping: The pod is crash-looping and is not a member\. .*Check `kubectl logs -n db etcd-3`/;
 
   test('may only be starting', () => {
     const world = verifiedBy('quorumRead', removedByOthers);

@@ -42,14 +42,15 @@ export const inspectCommands = {
     named('namespace', 'pods'),
     ({ namespace, pods }, { kubectl }) => kubectl`logs -n ${namespace} ${pods}`,
   ),
+  // `--previous` fails for most of a backoff: it means the run before the one that ended, whose log the kubelet has deleted.
   ShowPreviousLog: stored(
     'Reads',
     named('namespace', 'pods').and(z.object({ values: stepNames.pods.length(1).optional() })),
     ({ namespace, pods, values: container }, { kubectl }) =>
-      kubectl`logs -n ${namespace} ${pods} ${container ? ['-c', ...container] : []} --previous`,
+      kubectl`logs -n ${namespace} ${pods} ${container ? ['-c', ...container] : []}`,
   ),
   ReadLogs: stored('Reads', named('namespace'), () => undefined),
-  // Also for a sidecar. Without `--previous`, the kubelet shows the last run of a container that waits, and that also works after its first.
+  // Also for a sidecar.
   ShowInitLog: stored(
     'Reads',
     named('namespace', 'pods').and(z.object({ values: stepNames.pods.length(1) })),
