@@ -18,6 +18,11 @@ export class Backoff {
   #schedule: BackoffSchedule | undefined;
   #exits = 0;
 
+  /** Whether the last exit was not the first in a row. */
+  get isRepeated(): boolean {
+    return this.#exits > 1;
+  }
+
   /** Milliseconds until the restart of a process that ran for `ranFor` milliseconds. A new schedule starts over. */
   next(schedule: BackoffSchedule, ranFor: number): number {
     if (schedule !== this.#schedule || ranFor > schedule.resetsAfter) this.#exits = 0;

@@ -19,6 +19,16 @@ export interface Host {
   readonly extraEnv: (pod: Pod, address: string) => Readonly<Record<string, string>>;
 }
 
+/** The container cannot start yet. `reason` is what a kubelet reports meanwhile. */
+export class StartError extends Error {
+  readonly reason: 'ImagePullBackOff' | 'ContainerCreating';
+
+  constructor(reason: StartError['reason'], message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
 /**
  * The local process for a pod's container, or for another `command` in it. Throws while a referenced Secret, key or PVC
  * is missing, and the caller then retries.
@@ -31,9 +41,12 @@ export async function containerProcess(
   command: Pick<Container, 'command' | 'args'> = container,
 ): Promise<ProcessSpec> {
   const executable = host.images[container.image];
-  if (executable === undefined) throw new Error(`no image ${container.image} on this host`);
+  if (executable === undefined) throw new StartError('ImagePullBackOff', `no image ${container.image} on this host`);
   if (container.envFrom !== undefined) throw new Error('envFrom is not supported by the node agent');
-  const mounts = mountsOf(container, await fillVolumes(host.kube, host.run, pod));
+  const folders = await fillVolumes(host.kube, host.run, pod).catch((error: unknown) => {
+    throw new StartError('ContainerCreating', String(error));
+  });
+  const mounts = mountsOf(container, folders);
   const variables = environment(container.env ?? [], {
     pod,
     podIP: address,

@@ -44,6 +44,10 @@ export class Faults {
     return this.#held.has(key);
   }
 
+  isUnconfirmed(key: PodKey): boolean {
+    return this.#unconfirmed.has(key);
+  }
+
   isUnschedulable(key: PodKey): boolean {
     return this.#unschedulable.has(key);
   }

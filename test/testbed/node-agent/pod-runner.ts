@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import type { Managed, Processes } from '../processes.ts';
 import { Backoff, BACKOFFS, type BackoffSchedule } from './backoff.ts';
-import { containerProcess, type Host } from './container-process.ts';
+import { containerProcess, type Host, StartError } from './container-process.ts';
 import type { Faults } from './faults.ts';
 import { type Container, keyOf, type Pod, type PodKey, podRef } from './pod.ts';
-import { type ContainerState, podStatus, type PodFacts, timestamp } from './pod-status.ts';
+import { podStatus, type PodFacts, type Terminated, timestamp } from './pod-status.ts';
 import type { Readiness } from './readiness.ts';
 import { isGone, StatusWriter } from './status-writer.ts';
 import { podFolder } from './volumes.ts';
@@ -35,6 +36,8 @@ export class PodRunner {
   readonly #forgotten = new AbortController();
   #facts: PodFacts;
   #process: Managed | undefined;
+  #lastExit: Terminated | undefined;
+  #exits = 0;
 
   constructor(parts: RunnerParts, pod: Pod, address: string) {
     const [container] = pod.spec.containers;
@@ -51,6 +54,7 @@ export class PodRunner {
       hostIP: parts.host.hostIP,
       startTime: now,
       phase: 'Pending',
+      hasSandbox: false,
       state: { waiting: { reason: 'ContainerCreating' } },
       restarts: 0,
       ready: false,
@@ -116,21 +120,46 @@ export class PodRunner {
     const backoff = new Backoff();
     const ending = this.#ending.signal;
     for (;;) {
+      if (this.#lastExit && this.#isHeld) this.#backOff(this.#lastExit);
       await this.#parts.faults.mayStart(this.key, ending);
       const started = await this.#start();
       if (started === undefined) break;
       const began = performance.now();
       const exit = await this.#follow(started);
       const again = this.pod.spec.restartPolicy ?? 'Always';
-      if (ending.aborted || again === 'Never' || (again === 'OnFailure' && exit === 0)) break;
-      const delay = backoff.next(this.#backoffSchedule, performance.now() - began);
+      if (ending.aborted || again === 'Never' || (again === 'OnFailure' && exit.exitCode === 0)) {
+        this.#finish(exit);
+        break;
+      }
+      const schedule = this.#backoffSchedule;
+      const delay = backoff.next(schedule, performance.now() - began);
+      // A kubelet reports the backoff only when it next syncs the pod, which can take the whole delay.
+      if (this.#isHeld || (backoff.isRepeated && schedule !== BACKOFFS.kubelet)) this.#backOff(exit);
+      else this.#report({ ready: false, state: { terminated: exit } });
       await sleep(delay, undefined, { signal: ending }).catch(() => undefined);
     }
-    if (this.pod.metadata.deletionTimestamp === undefined && !this.forgotten) {
-      await this.#restUntilEnding();
-    }
+    // A pod that has finished keeps its object.
+    if (!ending.aborted) await once(ending, 'abort');
     await this.#confirm();
     rmSync(podFolder(this.#parts.host.run, this.pod), { recursive: true, force: true });
+  }
+
+  get #isHeld(): boolean {
+    return this.#parts.faults.isHeld(this.key) && !this.#ending.signal.aborted;
+  }
+
+  /** A held container stands for one whose restart has failed too. */
+  #backOff(exit: Terminated): void {
+    const waiting = { reason: 'CrashLoopBackOff', message: `exit code ${exit.exitCode}` };
+    const restarts = this.#isHeld ? this.#exits : this.#facts.restarts;
+    this.#report({ ready: false, state: { waiting }, lastState: { terminated: exit }, restarts });
+  }
+
+  /** The process will not restart. A pod whose termination is not confirmed keeps its phase. */
+  #finish(exit: Terminated): void {
+    const phase = exit.exitCode === 0 ? 'Succeeded' : 'Failed';
+    const isConfirmed = !this.#parts.faults.isUnconfirmed(this.key);
+    this.#report({ ready: false, state: { terminated: exit }, ...(isConfirmed && { phase }) });
   }
 
   get #backoffSchedule(): BackoffSchedule {
@@ -147,17 +176,23 @@ export class PodRunner {
         this.#process = this.#parts.processes.start(spec);
         return this.#process;
       } catch (error) {
-        this.#report({ state: { waiting: { reason: 'CreateContainerConfigError', message: String(error) } } });
+        const reason = error instanceof StartError ? error.reason : 'CreateContainerConfigError';
+        this.#report({
+          state: { waiting: { reason, message: String(error) } },
+          ...(reason !== 'ContainerCreating' && { hasSandbox: true }),
+          ...(this.#lastExit && { lastState: { terminated: this.#lastExit } }),
+        });
         await sleep(RETRY, undefined, { signal: this.#ending.signal }).catch(() => undefined);
       }
     }
     return undefined;
   }
 
-  /** Reports a process's status until it exits. Resolves with its exit code, in the shell's convention. */
-  async #follow(process: Managed): Promise<number> {
+  /** Reports a process's status until it exits. Its exit code follows the shell's convention. */
+  async #follow(process: Managed): Promise<Terminated> {
     const startedAt = timestamp();
-    this.#report({ phase: 'Running', state: { running: { startedAt } } });
+    const earlier = this.#lastExit && { lastState: { terminated: this.#lastExit }, restarts: this.#exits };
+    this.#report({ phase: 'Running', hasSandbox: true, state: { running: { startedAt } }, ...earlier });
     const over = new AbortController();
     const probing = this.#parts.readiness.follow(
       this.#container,
@@ -169,25 +204,9 @@ export class PodRunner {
     over.abort();
     await probing;
     const exitCode = code ?? (signal === 'SIGKILL' ? 137 : 143);
-    const terminated: ContainerState = {
-      terminated: { exitCode, reason: exitCode === 0 ? 'Completed' : 'Error', startedAt, finishedAt: timestamp() },
-    };
-    if (this.#ending.signal.aborted) this.#report({ ready: false, state: terminated });
-    else {
-      const waiting = { reason: 'CrashLoopBackOff', message: `exit code ${exitCode}` };
-      this.#report({ ready: false, state: { waiting }, lastState: terminated, restarts: this.#facts.restarts + 1 });
-    }
-    return exitCode;
-  }
-
-  /** The process will not restart. The pod has finished, and its object remains. */
-  async #restUntilEnding(): Promise<void> {
-    const { lastState } = this.#facts;
-    const failed = lastState !== undefined && 'terminated' in lastState && lastState.terminated.exitCode !== 0;
-    if (!this.#ending.signal.aborted) {
-      this.#report({ phase: failed ? 'Failed' : 'Succeeded', ...(lastState && { state: lastState }) });
-      await new Promise((resolve) => this.#ending.signal.addEventListener('abort', resolve, { once: true }));
-    }
+    this.#exits++;
+    this.#lastExit = { exitCode, reason: exitCode === 0 ? 'Completed' : 'Error', startedAt, finishedAt: timestamp() };
+    return this.#lastExit;
   }
 
   /** Deletes the terminating object, unless it is already deleted. */

@@ -18,6 +18,8 @@ export interface PodFacts {
   readonly hostIP: string;
   readonly startTime: string;
   readonly phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed';
+  /** A kubelet gives a pod its address only after it has mounted the volumes. */
+  readonly hasSandbox: boolean;
   readonly state: ContainerState;
   readonly lastState?: ContainerState;
   readonly restarts: number;
@@ -28,7 +30,7 @@ export interface PodFacts {
 
 /** The status that a kubelet would report. */
 export function podStatus(facts: PodFacts): unknown {
-  const { address, hostIP, startTime, ready, readySince } = facts;
+  const { address, hasSandbox, hostIP, startTime, ready, readySince } = facts;
   const container = facts.pod.spec.containers[0];
   const started = 'running' in facts.state;
   return {
@@ -36,11 +38,10 @@ export function podStatus(facts: PodFacts): unknown {
     startTime,
     hostIP,
     hostIPs: [{ ip: hostIP }],
-    podIP: address,
-    podIPs: [{ ip: address }],
+    ...(hasSandbox && { podIP: address, podIPs: [{ ip: address }] }),
     observedGeneration: facts.pod.metadata.generation ?? 1,
     conditions: [
-      condition('PodReadyToStartContainers', true, startTime),
+      condition('PodReadyToStartContainers', hasSandbox, startTime),
       condition('Initialized', true, startTime),
       condition('ContainersReady', ready, readySince),
       condition('Ready', ready, readySince),
