@@ -111,6 +111,11 @@ const bedParts: readonly Part[] = [
     description: 'Real nodes with kubelet and containerd (needs root)',
     steps: [
       real({ name: 'real nodes: scenarios', command: 'make', args: ['e2e-cluster'], count: summaryLine, ...needsRoot }),
+      real({
+        ...script('real nodes: recorded pod statuses', 'test/cluster/recorder/main.ts'),
+        count: summaryLine,
+        ...needsRoot,
+      }),
       real({ ...script('real nodes: clean up when interrupted', 'test/cluster/interrupt.check.ts'), ...needsRoot }),
     ],
   },

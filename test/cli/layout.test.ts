@@ -51,9 +51,7 @@ test('a command with the flags of the run stays one line', () => {
   terminal.error(
     text`It is down. ${step({ kind: 'ShowPreviousLog', namespace: 'demo', pods: ['etcd-0'] }, { lead: 'See' })}`,
   );
-  expect(written.err).toBe(
-    "error: It is down. See:\n    kubectl '--context=My cluster.' logs -n demo etcd-0\n",
-  );
+  expect(written.err).toBe("error: It is down. See:\n    kubectl '--context=My cluster.' logs -n demo etcd-0\n");
 });
 
 test('prose fits 80 columns, and keeps every word', async () => {

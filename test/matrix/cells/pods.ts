@@ -17,6 +17,7 @@ export const podFailures: Readonly<Record<string, Failure>> = {
   'majority-pending': () => pending('majority'),
   // Without a probe, a pod that hangs stays Ready.
   'minority-hung': () => ({ ...hung('minority'), setup: { probe: 'none' } }),
+  'hung-after-restarts': hungAfterRestarts,
   'majority-hung': () => hung('majority'),
   'majority-hung-ready': () => ({ ...hung('majority'), setup: { probe: 'none' } }),
 };
@@ -63,6 +64,29 @@ function hung(share: Share): Scenario {
   return {
     ...consequences(share, /respond|response|timed out|timeout|hang|hung/i),
     fail: (subject) => subject.tick({ do: 'fail', failure: { kind: 'hang', pods: subject.pods(ORDINALS[share]) } }),
+  };
+}
+
+/** Seconds of good service after the last restart. */
+const RECOVERY = 40;
+
+/** The pod's status keeps two quick restarts, which say nothing about why it hangs later. */
+function hungAfterRestarts(): Scenario {
+  const scenario = hung('minority');
+  return {
+    ...scenario,
+    cause: [...scenario.cause, /^(?![^]*(crash-?loop|lost its volume|--replace))/i],
+    fail: async (subject) => {
+      const [key = subject.keyOf('')] = subject.pods(ORDINALS.minority).map((pod) => subject.keyOf(pod));
+      const runs = () => subject.twin.site.running().some((pod) => pod.key === key && pod.pid !== undefined);
+      for (let restarts = 0; restarts < 2; restarts++) {
+        await subject.agent.kill(key);
+        await subject.require('the pod to restart', runs);
+      }
+      await subject.wait(RECOVERY, () => false);
+      await subject.require('the store to recover', () => subject.isHealthy);
+      await scenario.fail(subject);
+    },
   };
 }
 
