@@ -42,11 +42,13 @@ export function recordingOf(name: string, versions: readonly Version[]): readonl
   return all.filter((each, index) => content(each) !== content(all[index - 1]));
 }
 
-const kept: ReadonlySet<string> = new Set([
-  ...['phase', 'reason', 'message', 'podIP', 'conditions', 'type', 'status', 'lastTransitionTime'],
-  ...['initContainerStatuses', 'containerStatuses', 'name', 'ready', 'started', 'restartCount', 'state', 'lastState'],
-  ...['waiting', 'running', 'terminated', 'exitCode', 'startedAt', 'finishedAt'],
-]);
+const keptFields = {
+  pod: ['phase', 'reason', 'message', 'podIP', 'conditions', 'initContainerStatuses', 'containerStatuses'],
+  condition: ['type', 'status', 'lastTransitionTime'],
+  container: ['name', 'ready', 'started', 'restartCount', 'state', 'lastState'],
+  state: ['waiting', 'running', 'terminated', 'exitCode', 'startedAt', 'finishedAt'],
+};
+const kept: ReadonlySet<string> = new Set(Object.values(keptFields).flat());
 
 function scrubbed(key: string, value: unknown, created: number): unknown {
   if (!kept.has(key) && !/^\d*$/.test(key)) return undefined;
