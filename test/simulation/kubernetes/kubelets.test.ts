@@ -1,4 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
+import { readRecordings } from '../../cluster/recorder/recordings.ts';
 import { arc, Harness } from './harness.ts';
 import type { DesiredSet } from './users.ts';
 
@@ -67,6 +68,29 @@ test('the status shows each run of a container, and since when the pod is not Re
     lastState: { terminated: { exitCode: 1 } },
   });
   expect(status()?.conditions).toEqual([{ type: 'Ready', status: 'False', lastTransitionTime: first?.finishedAt }]);
+});
+
+function phaseOf(container: { state?: object; lastState?: object; restartCount?: number } | undefined): string {
+  const { state = {}, lastState = {}, restartCount } = container ?? {};
+  return [restartCount, ...Object.keys(state), ...Object.keys(lastState)].join(' ');
+}
+
+test('a crash loop passes only through phases that a real kubelet reported', async () => {
+  const harness = new Harness({ reportsBackOff: true });
+  const { users, objects, kubelets } = harness.kubernetes;
+  const phase = () => phaseOf(objects.get('pods', namespace, 'arc-1')?.status.containerStatuses?.[0]);
+  users.createSet({ ...arc, replicas: 2, parallel: true });
+  const phases: string[] = [];
+  for (const pause of [5_000, 2_000, 11_000, 21_000]) {
+    await harness.pass(pause);
+    phases.push(phase());
+    kubelets.crash(one);
+    phases.push(phase());
+  }
+  const real = readRecordings()
+    .filter((each) => each.case.startsWith('crash-loop'))
+    .map(({ status }) => phaseOf(status.containerStatuses?.[0]));
+  expect([new Set(phases).size, phases.filter((each) => !real.includes(each))]).toEqual([8, []]);
 });
 
 test('a deletion sends SIGTERM, then SIGKILL, then removes the object', async () => {

@@ -140,7 +140,8 @@ export class Sandbox {
     const runs = isRunning
       ? { latest: run, previous: last, restarts: this.#ends }
       : { latest: last, previous: beforeLast, restarts: this.#ends - 1 };
-    return containerStatusOf({ ...runs, isBackingOff: this.#endsInARow > 1 }, ready);
+    // A held container stands for one whose restart has failed too.
+    return containerStatusOf({ ...runs, isBackingOff: this.#endsInARow > 1 || this.#options.isHeld() }, ready);
   }
 
   #startIn(delay: number): void {
