@@ -35,8 +35,8 @@ const step = z
 const finding = z.object({
   source: word.meta({
     description:
-      'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Membership, Stalled, Pod, Member, ' +
-      'DisruptionGuard or Remark.',
+      'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Serving, Membership, Stalled, ' +
+      'Pod, Member, DisruptionGuard or Remark.',
   }),
   cause: word.meta({ description: 'The reason of its condition, member or pod, or a more specific cause.' }),
   subjects: z.array(z.string().max(limits.memberId)).max(limits.members).optional().meta({

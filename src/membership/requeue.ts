@@ -10,6 +10,7 @@ import { silenceTimerOf } from './state/silence-timers.ts';
 import { byRemovalOrder, memberTargets, recordedTargets } from './state/target.ts';
 import type { Target } from './state/target.ts';
 import { stallAfter } from './diagnose/conditions/progress.ts';
+import { unservedAt } from './diagnose/conditions/serving.ts';
 import { staleClaimGrace } from './views/cluster-state.ts';
 
 /** A wait that ends this shortly before a predicted removal gets no reconcile of its own. Milliseconds. */
@@ -51,6 +52,7 @@ export function requeueAt(
       ? []
       : [now + paced(now - memory.unsettled.since, shortestPause(context), latest)]),
     ...nextReports(context),
+    now + unservedAt(context) - context.now.wall,
   ];
   return Math.min(Math.max(due, now + 1), ...moments.filter((at) => at > now && (at < due - batchWindow || at > due)));
 }

@@ -14,6 +14,7 @@ import { certificateScenarios } from './scenarios/certificates.ts';
 import { disruptionScenarios } from './scenarios/disruptions.ts';
 import { operatorScenarios } from './scenarios/operator.ts';
 import { quorumScenarios } from './scenarios/quorum.ts';
+import { readinessScenarios } from './scenarios/readiness.ts';
 import { removalScenarios } from './scenarios/removals.ts';
 import { unknownStateScenarios } from './scenarios/unknown-state.ts';
 import { voterScenarios } from './scenarios/voters.ts';
@@ -25,6 +26,7 @@ const scenarios = [
   ...quorumScenarios,
   ...certificateScenarios,
   ...writeScenarios,
+  ...readinessScenarios,
   ...voterScenarios,
   ...removalScenarios,
   ...unknownStateScenarios,

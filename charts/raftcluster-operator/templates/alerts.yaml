@@ -134,6 +134,25 @@ spec:
             runbook_url: {{ . }}/runbooks/state-unknown.md
             {{- end }}
 
+        # Only a warning, because clients may use a Service that ignores readiness. A liveness probe that fails as well
+        # restarts the pods and interrupts the reason, hence the 5-minute window.
+        - alert: RaftClusterNoPodReady
+          expr: |
+            max by (namespace, name) (max_over_time(raftcluster_ready{reason="NoPodReady"}[5m])) == 0
+          for: 10m
+          keep_firing_for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: No pod of RaftCluster {{ "{{" }} $labels.namespace {{ "}}" }}/{{ "{{" }} $labels.name {{ "}}" }} is Ready.
+            description: >-
+              The store has quorum, but a Service sends no client to a pod that is not Ready. Run `kubectl raft status
+              {{ "{{" }} $labels.name {{ "}}" }} -n {{ "{{" }} $labels.namespace {{ "}}" }}` to see what to check.
+            runbook: docs/runbooks/no-pod-ready.md
+            {{- with include "docsUrl" . }}
+            runbook_url: {{ . }}/runbooks/no-pod-ready.md
+            {{- end }}
+
         # A single voter is a deliberate choice. Two voters tolerate no more failures than one, and fail twice as often.
         - alert: RaftClusterNoFaultTolerance
           expr: |

@@ -1757,8 +1757,8 @@ spec:
                     properties:
                       source:
                         description:
-                          'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Membership, Stalled, Pod,
-                          Member, DisruptionGuard or Remark.'
+                          'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Serving, Membership,
+                          Stalled, Pod, Member, DisruptionGuard or Remark.'
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$

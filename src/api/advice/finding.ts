@@ -14,6 +14,7 @@ export type FindingSource =
   | 'QuorumLost'
   | 'StoreAlarm'
   | 'QuorumUnknown'
+  | 'Serving'
   | 'Membership'
   | 'Stalled'
   | 'Pod'

@@ -16,6 +16,7 @@ const order: readonly string[] = [
   'QuorumLost',
   'StoreAlarm',
   'QuorumUnknown',
+  'Serving',
   'Membership',
   'Stalled',
   'Pod',

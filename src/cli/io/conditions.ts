@@ -48,6 +48,7 @@ function findingsOf(
 ): readonly StoredFinding[] {
   const origin = condition.type === 'Ready' ? conditions.find((each) => isRepeated(each, condition)) : condition;
   if (origin) return findings.filter(({ source }) => sources[origin.type]?.some((each) => each === source));
+  if (condition.reason === 'NoPodReady') return findings.filter(({ source }) => source === 'Serving');
   return findings.filter(({ source, cause }) =>
     condition.reason === 'MemberMissing' ? source === 'Membership' : source === 'Member' && cause === condition.reason,
   );

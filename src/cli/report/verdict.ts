@@ -84,7 +84,8 @@ export function conclude(
   const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;
   const ofGuard = guard === undefined || isImplied ? [] : [`Disruption guard: ${guard}.`];
   // Spare voters are no comfort while writes fail.
-  const hasMargin = hasLeader && conditionOf(status, 'Stalled')?.reason !== 'StoreAlarm';
+  const hasMargin =
+    hasLeader && !faultsIn(status).some(({ source }) => source === 'StoreAlarm' || source === 'Serving');
   const margin = hasMargin ? toleranceSummary(counts, members) : [];
   const as = (verdict: Verdict, texts: readonly string[]) => texts.map((text) => ({ verdict, text }));
   const conclusion = verdictOf([
@@ -157,6 +158,7 @@ const headlines: Readonly<Record<string, string>> = {
   QuorumLost: 'Quorum is lost.',
   NoLeader: 'There is no leader.',
   SplitBrain: 'The pods form more than one cluster.',
+  NoPodReady: 'No pod is Ready.',
   MemberMissing: 'A pod is not a member.',
   StoreUnsupported: 'Removals are not supported (StoreUnsupported).',
   StoreAlarm: 'The store refuses writes.',
@@ -169,7 +171,7 @@ export interface Fault {
 
 /** The conditions that report a fault other than dead members, each with the source of its findings. Ranked. */
 export function faultsIn(status: RaftClusterStatus): readonly Fault[] {
-  const [health, sync, stalled] = (['QuorumHealthy', 'MembersInSync', 'Stalled'] as const).map((type) =>
+  const [ready, health, sync, stalled] = (['Ready', 'QuorumHealthy', 'MembersInSync', 'Stalled'] as const).map((type) =>
     conditionOf(status, type),
   );
   const isAlarm = stalled?.reason === 'StoreAlarm';
@@ -177,6 +179,7 @@ export function faultsIn(status: RaftClusterStatus): readonly Fault[] {
     ['QuorumLost', health?.status === 'False' && health],
     ['QuorumUnknown', health?.status === 'Unknown' && health.reason === 'QuorumLost' && health],
     ['StoreAlarm', isAlarm && stalled],
+    ['Serving', ready?.reason === 'NoPodReady' && ready],
     ['Membership', sync?.reason === 'MemberMissing' && sync],
     // Without a healthy quorum, any other reason only repeats why the state is unknown.
     ['Stalled', !isAlarm && health?.status === 'True' && stalled?.status === 'True' && stalled],

@@ -14,6 +14,7 @@ import type { CachedContainer } from './containers.ts';
 import { packLabels, selectorText } from './labels.ts';
 import { problemIn } from './pod-problem.ts';
 import { listIn, seedsIn, startupIn } from './pod-template.ts';
+import { readyDueAt } from './ready-due.ts';
 
 // The caches keep only the fields of a watched object that decisions need.
 
@@ -127,6 +128,7 @@ export function projectPod(
   const createdAt = timeOf(object.metadata.creationTimestamp);
   const startedAt = latestStart(field(object, 'status'));
   const startingSince = startingSinceOf(field(object, 'status'), startedAt);
+  const dueAt = readyDueAt(object);
   const subdomain = field(field(object, 'spec'), 'subdomain');
   const pvcVolumes = intern(pvcVolumesOf(field(object, 'spec')).join(','));
   const isOnPvc = pvcVolumes === '' ? undefined : isDataOnPvc?.(field(object, 'spec'));
@@ -154,6 +156,7 @@ export function projectPod(
     ...(containers && { containers }),
     ...(startedAt > 0 && { startedAt }),
     ...(startingSince !== undefined && { startingSince }),
+    ...(dueAt !== undefined && { readyDueAt: dueAt }),
   };
 }
 

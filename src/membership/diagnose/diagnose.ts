@@ -13,6 +13,7 @@ import { withChartWarnings } from './chart-conflicts.ts';
 import { draftConditions } from './conditions/conditions.ts';
 import { expiringToken } from './conditions/health.ts';
 import type { Reported, Results } from './conditions/results.ts';
+import { noPodReady } from './conditions/serving.ts';
 import { withDefaultStep } from './default-steps.ts';
 import { explain } from './advice/explain.ts';
 import { diagnoseGuard } from './guard/guard.ts';
@@ -58,6 +59,7 @@ function ofConditions(conditions: Diagnosis['conditions'], cluster: ClusterAsses
   const [health, stalled] = (['QuorumHealthy', 'Stalled'] as const).map((type) => conditions.get(type));
   const needsAttention = [
     [health?.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', health?.status !== 'True' && health],
+    ['Serving', noPodReady(cluster.context)],
     [stalled?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', stalled],
   ] as const;
   return needsAttention.flatMap(([source, reported]) => {

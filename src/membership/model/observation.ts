@@ -203,6 +203,11 @@ export interface PodFacts extends Placement {
   readonly startedAt?: number;
   /** Since when it has been starting, if it has not been Ready since, in wall milliseconds of the node. No removal depends on it. */
   readonly startingSince?: number;
+  /**
+   * Since when it has been unready although its probes could have passed, in wall milliseconds of the node. Infinity during a
+   * startup probe. No action depends on it.
+   */
+  readonly readyDueAt?: number;
 }
 
 /** What decisions must know about a store, apart from its responses. Times are in milliseconds. */

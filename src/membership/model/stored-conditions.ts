@@ -1,6 +1,6 @@
 import type { Condition, ConditionType } from '../../api/conditions.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import type { Facts } from './observation.ts';
+import type { Facts, Moment } from './observation.ts';
 
 // Decisions rest on facts, not on conditions. These functions are the exceptions: each reads a fact about the past that
 // has no other record after an operator restart.
@@ -14,6 +14,18 @@ type Stored = Pick<Facts, 'cluster'>;
 export function outageStart(facts: Stored): number | undefined {
   const sync = stored('MembersInSync', facts);
   return sync && (sync.status === 'Unknown' ? parseTime(sync.lastTransitionTime) : Infinity);
+}
+
+/** Since when the quorum of this reconcile has lasted, in wall milliseconds. -Infinity if the status has no history. */
+export function quorumSince(facts: Stored, now: Moment): number {
+  const health = stored('QuorumHealthy', facts);
+  if (!health) return -Infinity;
+  return (health.status === 'True' ? parseTime(health.lastTransitionTime) : undefined) ?? now.wall;
+}
+
+/** Whether the last reconcile reported that no pod is Ready. */
+export function wasUnserved(facts: Stored): boolean {
+  return stored('Ready', facts)?.reason === 'NoPodReady';
 }
 
 /** The quorum problem that the last reconcile found. A status from an older operator has no `dataCheck` to record it. */

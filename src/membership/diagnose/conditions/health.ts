@@ -18,6 +18,7 @@ import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../p
 import { blockedDeparture, membershipFault } from './members-sync.ts';
 import { whyRemovalsAreUnsupported } from './progress.ts';
 import type { Reported, Results } from './results.ts';
+import { noPodReady } from './serving.ts';
 
 interface Parts {
   readonly health: Reported;
@@ -98,6 +99,7 @@ function summary(results: Results, { health, stalled, reconciling }: Parts): Rep
   const faults = [
     { source: health.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', fault: health.status !== 'True' && health },
     { source: failing?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', fault: failing },
+    { source: 'Serving', fault: noPodReady(results.context) },
     { source: 'Membership', fault: membershipFault(results) },
     { source: 'Member', fault: blockedDeparture(results) ?? reconciling },
   ];

@@ -1,0 +1,39 @@
+import { at, listAt } from '../../kube/kube-object.ts';
+import type * as k8s from '../../kube/models.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+
+/** See `PodFacts.readyDueAt`. */
+export function readyDueAt(pod: k8s.Pod): number | undefined {
+  const ready = listAt(pod, 'status', 'conditions').find((each) => at(each, 'type') === 'Ready');
+  const since = at(ready, 'status') === 'True' ? undefined : timeOf(at(ready, 'lastTransitionTime'));
+  if (since === undefined) return undefined;
+  const containers = listAt(pod, 'spec', 'containers');
+  const due = listAt(pod, 'status', 'containerStatuses')
+    .filter((status) => at(status, 'ready') !== true)
+    .map((status) => {
+      const container = containers.find((each) => at(each, 'name') === at(status, 'name'));
+      return firstChance(status, container, since);
+    });
+  return Math.max(since, ...due);
+}
+
+/** When the probes of a container could first have passed, since the pod was last Ready. */
+function firstChance(status: k8s.ContainerStatus, container: k8s.Container | undefined, since: number): number {
+  const wait = waitOf(at(container, 'startupProbe')) + waitOf(at(container, 'readinessProbe'));
+  // A liveness probe that fails as well restarts the container again and again.
+  const previous = timeOf(at(status, 'lastState', 'terminated', 'startedAt'));
+  if (previous !== undefined && previous >= since) return previous + wait;
+  const started = timeOf(at(status, 'state', 'running', 'startedAt'));
+  if (started === undefined) return since;
+  return at(status, 'started') === false ? Infinity : started + wait;
+}
+
+/** Milliseconds. The API server has set the defaults. */
+function waitOf(probe: k8s.Container['readinessProbe']): number {
+  const periods = (at(probe, 'periodSeconds') ?? 0) * (at(probe, 'successThreshold') ?? 1);
+  return ((at(probe, 'initialDelaySeconds') ?? 0) + periods) * 1000;
+}
+
+function timeOf(time: string | undefined): number | undefined {
+  return typeof time === 'string' ? parseTime(time) : undefined;
+}
