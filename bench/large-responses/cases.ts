@@ -48,7 +48,12 @@ export const cases: readonly Case[] = [
     mayDelayOthers: true,
     cpuShare: 0.15,
   },
-  { name: 'no response', mock: () => nats(() => null), raftClusters: 1, expected: /no network policy drops packets/ },
+  {
+    name: 'no response',
+    mock: () => nats(() => null),
+    raftClusters: 1,
+    expected: /process responds and can be reached/,
+  },
   { name: '200,000 tenants', mock: () => weaviate(200_000), raftClusters: 1, expected: /\b200000 shards/ },
   {
     name: '15 MiB of brackets',

@@ -1,4 +1,4 @@
-/** The reasons about the operator's access to the admin API. Part of the list in `reasons.ts`. */
+/** The reasons about access to the store, by the operator or by clients. Part of the list in `reasons.ts`. */
 export const accessReasons = {
   AdminUnreachable: {
     meaning:
@@ -7,6 +7,10 @@ export const accessReasons = {
     remedy:
       'Check the pod in the message, spec.admin.port, spec.admin.scheme, NetworkPolicies, and that the TLS ' +
       'certificates of the pods are trusted.',
+  },
+  NoPodReady: {
+    meaning: 'The store has quorum, but none of its pods is Ready, so a Service sends no client there.',
+    remedy: 'Describe a pod to see why its readiness probe fails (docs/runbooks/no-pod-ready.md).',
   },
   TokenExpiring: {
     meaning:

@@ -233,10 +233,6 @@ const texts = {
       'A voter whose pod is desired is not live, or on NATS stays behind in its streams. Quorum holds, and status.faultTolerance says how many more can fail.',
     remedy: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
-  NoPodReady: {
-    meaning: 'The store has quorum, but none of its pods is Ready, so a Service sends no client there.',
-    remedy: 'Describe a pod to see why its readiness probe fails (docs/runbooks/no-pod-ready.md).',
-  },
   Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', remedy: '' },
   InSync: { meaning: 'No member is waiting to be removed, and every clustered pod is a member.', remedy: '' },
   ScaleDownPossible: { meaning: 'Every StatefulSet can be scaled down by one pod safely.', remedy: '' },

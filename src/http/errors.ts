@@ -94,7 +94,7 @@ function tlsProblemOf(code: string): Diagnosis | undefined {
 const descriptions: Readonly<Record<HttpErrorCode | Diagnosis, string>> = {
   unresolved: 'host name not found. Check the name and DNS',
   refused: 'cannot connect. Check the address and port, and that the process is running',
-  timeout: 'request timed out. Check that the process responds and that no network policy drops packets',
+  timeout: 'request timed out. Check that the process responds and can be reached',
   reset: 'connection closed before the response was complete',
   tooLarge: 'the response exceeds the size limit',
   overBudget:

@@ -46,6 +46,8 @@ function namesWith(suffix: string, isOn: boolean) {
     ...place,
     raftCluster: named('db'),
     statefulSet: named('db'),
+    service: named('db'),
+    selector: { app: named('db') },
     deployment: named('operator'),
     pods: [named('db-1')],
     pvc: named('data-db-1'),

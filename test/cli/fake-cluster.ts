@@ -21,6 +21,8 @@ interface Cluster {
   readonly pods: readonly Responder[];
   /** By ordinal, the statuses of the pods that are not simply running. */
   readonly podStatuses?: Readonly<Record<number, object>>;
+  /** The labels by which the StatefulSet selects its pods. */
+  readonly labels?: Readonly<Record<string, string>>;
   /** The node of every pod. */
   readonly nodeName?: string;
   readonly hasPvcs?: boolean;
@@ -58,6 +60,7 @@ export async function fakeCluster(cluster: Cluster) {
       spec: {
         replicas: pods.length,
         updateStrategy: { type: 'OnDelete' },
+        selector: { matchLabels: cluster.labels },
         template: { spec },
         ...(cluster.hasPvcs === true && { volumeClaimTemplates: [{ metadata: { name: 'data' } }] }),
       },
@@ -66,12 +69,13 @@ export async function fakeCluster(cluster: Cluster) {
     pods: pods.map((_, ordinal) => ({
       metadata: {
         ...metadataOf(`db-${ordinal}`),
-        labels: { 'controller-revision-hash': ordinal === 0 ? 'new' : 'old' },
+        labels: { ...cluster.labels, 'controller-revision-hash': ordinal === 0 ? 'new' : 'old' },
         ownerReferences: [{ kind: 'StatefulSet', name: 'db', uid: 'db', controller: true }],
       },
       spec: { ...spec, nodeName: cluster.nodeName },
       status: cluster.podStatuses?.[ordinal] ?? { phase: 'Running', podIP: `127.0.0.${ordinal + 1}` },
     })),
+    services: [0].map(() => ({ metadata: metadataOf('db-internal'), spec: { clusterIP: 'None' } })),
     ...objects,
   };
   const read = (verb: string, resource: Resource) => {

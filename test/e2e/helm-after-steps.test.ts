@@ -1,4 +1,4 @@
-/** A real `helm upgrade` follows every kind of step that edits a StatefulSet or a RaftCluster of a chart. */
+/** A real `helm upgrade` follows every kind of step that edits a StatefulSet, a Service or a RaftCluster of a chart. */
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -32,7 +32,14 @@ beforeAll(async () => {
 afterAll(() => bed.stop());
 
 /** The chart sets every field that a step may change, to a value that the step does not want. */
-const chartValues = { replicas: 1, strategy: 'OnDelete', whenScaled: 'Delete', mode: 'Observe' };
+const chartValues = {
+  replicas: 1,
+  strategy: 'OnDelete',
+  whenScaled: 'Delete',
+  mode: 'Observe',
+  publishes: false,
+  selects: 'other',
+};
 
 /** The steps that change such a field, with the value that they tell the user to change too. */
 const changedValues: Partial<Record<CommandKind, Partial<typeof chartValues>>> = {
@@ -40,6 +47,8 @@ const changedValues: Partial<Record<CommandKind, Partial<typeof chartValues>>> =
   UseRollingUpdate: { strategy: 'RollingUpdate' },
   RetainPvcs: { whenScaled: 'Retain' },
   LeaveObserveMode: { mode: 'Automatic' },
+  PublishUnreadyPods: { publishes: true },
+  SetServiceSelector: { selects: 'db' },
 };
 
 function writeChart(values: typeof chartValues, version: number): string {
@@ -60,7 +69,9 @@ function writeChart(values: typeof chartValues, version: number): string {
     removal: { mode: values.mode },
     admin: { pollInterval: `${version}m` },
   };
+  const service = { clusterIP: 'None', publishNotReadyAddresses: values.publishes, selector: { app: values.selects } };
   const objects = [
+    { apiVersion: 'v1', kind: 'Service', metadata: { name: 'db' }, spec: service },
     { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec: statefulSet },
     { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster', metadata: { name: 'db' }, spec: raftCluster },
   ];
@@ -74,12 +85,12 @@ function release(values: typeof chartValues, version: number) {
   return shell(`helm upgrade --install db ${writeChart(values, version)} -n ${sampleNamespace}`, env);
 }
 
-/** Each part of a kind's command line that edits one of the two objects. */
+/** Each part of a kind's command line that edits one of these objects. */
 function editsOf(kind: CommandKind): readonly string[] {
   const line = samplesOf(kind).flatMap((command) => commandLine(command, plainShell) ?? [])[0] ?? '';
   return line
     .split(' && ')
-    .filter((part) => /^kubectl (-n \S+ )?(patch|scale|annotate) (statefulset|sts|raft)\b/.test(part))
+    .filter((part) => /^kubectl (-n \S+ )?(patch|scale|annotate) (statefulset|sts|raft|service)\b/.test(part))
     .map((part) => part.replace(' pvc/data-db-1', ''));
 }
 

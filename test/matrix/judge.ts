@@ -104,6 +104,7 @@ function judgeScreens(expected: Expectation, evidence: Evidence): readonly Findi
   return [
     ...missingCauses(expected, 'status NAME', unwrapped(screens.raftCluster.text)),
     ...titled.flatMap(({ title, text, code }) => [
+      ...missingCauses({ cause: expected.pluginCause ?? [] }, title, unwrapped(text)),
       ...findings('truth', [
         trouble && (code === 0 || /^\S+: Healthy/m.test(text)) && `${title} is healthy while ${trouble}`,
       ]),
@@ -120,7 +121,7 @@ function troubleOf({ disablesVoter }: Expectation, canWrite: boolean, unlisted: 
   return (disablesVoter || unlisted.length > 0) && 'a voter is outside the cluster';
 }
 
-function missingCauses({ cause }: Expectation, source: string, text: string): readonly Finding[] {
+function missingCauses({ cause }: Pick<Expectation, 'cause'>, source: string, text: string): readonly Finding[] {
   return findings(
     'cause',
     cause.map((pattern) => !pattern.test(text) && `${source} does not match ${String(pattern)}`),

@@ -22,7 +22,8 @@ const STEP = 120;
 /** A restarted process must find its disk full before it can rejoin. */
 const DISK_CHECKS_PER_SECOND = 20;
 
-export type Installation = Pick<Cell, 'store' | 'options' | 'setup'> & Pick<Blueprint<MatrixStore>, 'edit'>;
+export type Installation = Pick<Cell, 'store' | 'options' | 'setup' | 'isBehindService'> &
+  Pick<Blueprint<MatrixStore>, 'edit'>;
 
 /** The guarded store of one cell. Its client writes once for each second that the cell waits. */
 export class Subject {
@@ -33,9 +34,11 @@ export class Subject {
   /** Of the RaftCluster. */
   readonly name: string;
   readonly #disks: Failures;
+  readonly #chores: (() => Promise<void>)[] = [];
   #hasFullDisk = false;
 
-  constructor(cluster: Cluster, seed: number, { store, options = {}, setup: overrides, edit }: Installation) {
+  constructor(cluster: Cluster, seed: number, installation: Installation) {
+    const { store, options = {}, setup: overrides, edit, isBehindService = false } = installation;
     const setup: Site['setup'] = {
       store: { name: store },
       // On Arc, this counts the readers.
@@ -52,7 +55,12 @@ export class Subject {
     this.cluster = cluster;
     this.agent = cluster.bed.agent;
     this.name = store;
-    this.twin = new Twin(cluster, this.timeline, { seed, setup, create, ...(edit && { edit }) }, 'guarded');
+    this.twin = new Twin(
+      cluster,
+      this.timeline,
+      { seed, setup, create, isBehindService, ...(edit && { edit }) },
+      'guarded',
+    );
     this.#disks = new Failures(cluster.bed, this.twin.site, this.twin.store);
   }
 
@@ -101,9 +109,13 @@ export class Subject {
 
   /** Runs one second. */
   async tick(...actions: readonly Action[]): Promise<void> {
-    await Promise.all([this.#passSecond(), this.twin.tick(actions)]);
+    await Promise.all([this.#passSecond(), this.twin.tick(actions), ...this.#chores.map((chore) => chore())]);
     recordChanges(this.cluster, this.twin, this.timeline);
     this.timeline.now++;
+  }
+
+  everySecond(chore: () => Promise<void>): void {
+    this.#chores.push(chore);
   }
 
   /** Whether the condition held within this many seconds. One that throws does not hold. */

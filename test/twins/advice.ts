@@ -67,6 +67,6 @@ export function isOf(kinds: readonly CommandKind[], { kind }: Pick<Offer, 'kind'
 }
 
 /** The users have no client of a store. */
-function usesKubectl({ command = '' }: Offer): boolean {
-  return command.startsWith('kubectl ');
+function usesKubectl(offer: Offer): boolean {
+  return offer.command?.startsWith('kubectl ') === true || isOf(['CreateHeadlessService', 'AllowPeers'], offer);
 }

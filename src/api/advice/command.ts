@@ -6,6 +6,7 @@ import { etcdCommands } from './commands/etcd.ts';
 import { guardCommands } from './commands/guards.ts';
 import { inspectCommands } from './commands/inspect.ts';
 import { memberCommands } from './commands/members.ts';
+import { networkCommands } from './commands/network.ts';
 import { installationCommands } from './commands/plugin/installation.ts';
 import { replacementCommands } from './commands/plugin/replacement.ts';
 import { storeClientCommands } from './commands/plugin/store-clients.ts';
@@ -33,6 +34,7 @@ const builders = {
   ...storeClientCommands,
   ...policyCommands,
   ...reportCommands,
+  ...networkCommands,
   ...vaultCommands,
 } as const;
 

@@ -11,6 +11,7 @@ export type FindingSource =
   | 'Status'
   | 'Volume'
   | 'Container'
+  | 'Network'
   | 'QuorumLost'
   | 'StoreAlarm'
   | 'QuorumUnknown'

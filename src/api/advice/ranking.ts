@@ -12,6 +12,7 @@ const order: readonly string[] = [
   // A warning about a volume comes before any advice to restart its pod.
   'Volume',
   'Container',
+  'Network',
   // Only a verified loss of quorum matters more to clients than an alarm.
   'QuorumLost',
   'StoreAlarm',

@@ -13,6 +13,7 @@ import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { storeArgumentsOf } from '../io/repeated-flags.ts';
+import { withNetwork } from '../network/network.ts';
 import { withEverySet } from '../report/access-advice.ts';
 import { dataOf } from '../report/data.ts';
 import { withRemovalAdvice } from '../report/dead-members.ts';
@@ -63,7 +64,8 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   session.terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags, scaling });
   const { members, ...managed } = await managedBy(session, [...inspection.snapshot.sets.keys()]);
-  const found = reportFromPods(inspection, ['status'], members);
+  const queried = reportFromPods(inspection, ['status'], members);
+  const found = await withNetwork(session, queried, inspection.snapshot);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
     await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
@@ -94,7 +96,8 @@ async function managedBy(
   }
 }
 
-async function fromRaftCluster({ api, namespace }: Session, name: string): Promise<Report> {
+async function fromRaftCluster(session: Session, name: string): Promise<Report> {
+  const { api, namespace } = session;
   const object = await api.find(raftClusters, { namespace, name });
   if (!object) {
     const query = step(
@@ -109,7 +112,8 @@ async function fromRaftCluster({ api, namespace }: Session, name: string): Promi
   );
   const sets = found.flatMap((set) => (set ? projectSet(set) : []));
   const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
-  const stored = reportFromRaftCluster(cluster, snapshotOf(namespace, sets, pods));
+  const snapshot = snapshotOf(namespace, sets, pods);
+  const stored = await withNetwork(session, reportFromRaftCluster(cluster, snapshot), snapshot);
   const report = withDeletingPvcs(
     withRemovalAdvice(stored, storeArgumentsOf(cluster.spec), 'RaftCluster'),
     deleting,

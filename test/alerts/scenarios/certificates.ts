@@ -1,3 +1,4 @@
+import { statusOf } from '../../../src/controller/admin/certificate-dates.ts';
 import { ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const server = { certificate: 'server' };
@@ -12,7 +13,29 @@ const certificate = (expiry: string, isExpiring: string, labels = server, pod?: 
 
 const overdueCa = certificate('86400x90', '1x90', { certificate: 'ca' });
 
+const day = 86_400_000;
+
+/**
+ * The operator's metrics on a CA of 8736h, just before the renewed one reaches it. That takes up to 80 days, until cert-manager
+ * next renews the servers' certificate. Both are as in the documentation of NATS.
+ */
+function renewedCa(daysBefore: number, lag = 80) {
+  const notAfter = (daysBefore - lag) * day;
+  const status = statusOf({ role: 'CA', subject: 'ca', notBefore: notAfter - 364 * day, notAfter, seenAt: 0 }, 0);
+  const series = certificate(`${notAfter / 1000}x90`, `${Number(status?.state !== 'Valid')}x90`, { certificate: 'ca' });
+  return { series, labels: { certificate: 'ca' } };
+}
+
 export const certificateScenarios = [
+  expiring('fires for a CA with renewBefore: 240h, even if it is loaded at once', {
+    ...renewedCa(10, 0),
+    firesAt: ['5m'],
+  }),
+  expiring('fires for a CA whose renewal reaches the servers too late', { ...renewedCa(100), firesAt: ['5m'] }),
+  expiring('is silent about that CA without renewBefore, as the runbook advises', {
+    ...renewedCa(364 / 3),
+    silentAt: ['5m', '30m'],
+  }),
   expiring('fires after five minutes, and ends when the certificate has expired', {
     series: certificate('1200x90', '1x90'),
     silentAt: ['4m30s', '26m'],

@@ -16,6 +16,8 @@ export const rules = {
   pods: { apiGroups: [''], resources: ['pods'], verbs: ['list'] },
   portForward: { apiGroups: [''], resources: ['pods/portforward'], verbs: ['get', 'create'] },
   secrets: { apiGroups: [''], resources: ['secrets', 'configmaps'], verbs: ['get'] },
+  services: { apiGroups: [''], resources: ['services'], verbs: ['get'] },
+  networkPolicies: { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: ['list'] },
   raftClusters: { apiGroups: ['raftcluster.dev'], resources: ['raftclusters'], verbs: ['get'] },
 } as const;
 

@@ -2,10 +2,17 @@ import { STORE_NAMES } from '../stores/store.ts';
 import { accessFailures } from './access.ts';
 import type { Cell } from './cell.ts';
 import { changeFailures } from './changes.ts';
+import { networkFailures } from './network.ts';
 import { podFailures } from './pods.ts';
 import { storageFailures } from './storage.ts';
 
-const failures = Object.entries({ ...podFailures, ...storageFailures, ...changeFailures, ...accessFailures });
+const failures = Object.entries({
+  ...podFailures,
+  ...storageFailures,
+  ...changeFailures,
+  ...accessFailures,
+  ...networkFailures,
+});
 const matrix = failures.flatMap(([failure, scenarioOn]) =>
   STORE_NAMES.map((store) => Object.assign({ name: `${store}/${failure}`, store }, scenarioOn(store))),
 );

@@ -8,6 +8,7 @@ export function withAnyWords(cell: Cell): Cell {
   return {
     ...cell,
     cause: [],
+    pluginCause: [],
     ...(remedy && { remedy: { ...remedy, advice: /./ } }),
     ...(lastRemedy && { lastRemedy: { ...lastRemedy, advice: /./ } }),
   };
@@ -26,6 +27,8 @@ export type Failure = (store: StoreName) => Scenario | { readonly notApplicable:
 export interface Scenario extends Expectation {
   readonly options?: StoreOptions;
   readonly setup?: Partial<Pick<Setup, 'policy' | 'probe' | 'strategy'>>;
+  /** The client reaches only Ready pods. */
+  readonly isBehindService?: boolean;
   /** An image that only this failure needs. */
   readonly image?: string;
   /** Resolves once the failure is present. */
@@ -47,6 +50,8 @@ export interface Expectation {
   readonly disablesVoter: boolean;
   /** What Kubernetes or the store reports. The status and the screen must match each of these. */
   readonly cause: readonly RegExp[];
+  /** What only the plugin can see. Both of its screens must match each of these. */
+  readonly pluginCause?: readonly RegExp[];
   /** One of these must fire. */
   readonly alerts: readonly string[];
 }

@@ -15,6 +15,8 @@ export class HostsFile {
   readonly #records = new Map<string, { readonly pod: string; readonly line: string }>();
   /** For each pod that has a file of its own, the pod that is missing from it. */
   readonly #hidden = new Map<string, string>();
+  /** For some namespaces, the UIDs of the only pods that have names. */
+  readonly #published = new Map<string, ReadonlySet<string>>();
 
   constructor(path: string) {
     this.path = path;
@@ -38,6 +40,13 @@ export class HostsFile {
     this.#write();
   }
 
+  /** From now on, no other pod of the namespace has a name. */
+  publishOnly(namespace: string, uids: ReadonlySet<string>): void {
+    if (this.#published.get(namespace)?.symmetricDifference(uids).size === 0) return;
+    this.#published.set(namespace, uids);
+    this.#write();
+  }
+
   /** The file that a new process of this pod reads. */
   pathFor(pod: string): string {
     return this.#hidden.has(pod) ? `${this.path}.${pod.replace('/', '.')}` : this.path;
@@ -50,7 +59,9 @@ export class HostsFile {
 
   /** Readers see the old file or the new one. */
   #writeFile(path: string, hidden: string | undefined): void {
-    const lines = [...this.#records.values()].filter(({ pod }) => pod !== hidden).map(({ line }) => line);
+    const lines = [...this.#records]
+      .filter(([uid, { pod }]) => pod !== hidden && (this.#published.get(pod.split('/')[0] ?? '')?.has(uid) ?? true))
+      .map(([, { line }]) => line);
     writeFileSync(`${path}.new`, lines.join(''));
     renameSync(`${path}.new`, path);
   }

@@ -1,0 +1,50 @@
+import type { Finding } from '../../api/advice/finding.ts';
+import { joinWindow } from '../../membership/assess/non-members.ts';
+import { isCause } from '../report/findings.ts';
+import type { Report } from '../report/report.ts';
+import type { Peer } from './peers.ts';
+
+/** These causes say only what is the case. Any other, also one that is added later, is better than a guess at the network. */
+const symptoms: ReadonlySet<string> = new Set([
+  'AdminUnreachable',
+  'DataNotCompared',
+  'InRange',
+  'MemberNotLive',
+  'NoLeader',
+  'NoPodReady',
+  'NotAsked',
+  'PodSilent',
+  'PodUnread',
+  'QuorumLost',
+  'QuorumUncertain',
+  'StatusOutdated',
+  'Unreachable',
+  'ViewsDisagree',
+]);
+
+/** The same beside a leader. Without one, the store may only have to be initialized. */
+const failedJoins: ReadonlySet<string> = new Set(['Joining', 'NotClustered', 'VaultUninitialized']);
+
+/** The pods that have run for a while without taking part in the cluster, and for which no cause is known. */
+export function cutOffPods(report: Report, pods: readonly Peer[], now: number): ReadonlySet<string> {
+  const { members, findings, staleness, quorum = Math.floor(pods.length / 2) + 1 } = report;
+  const hasLeader = members.some(({ role }) => role === 'leader');
+  const known = findings.filter(
+    (finding) => isCause(finding) && !symptoms.has(finding.cause) && !(hasLeader && failedJoins.has(finding.cause)),
+  );
+  if (staleness || known.some(({ subjects }) => subjects.length === 0)) return new Set();
+  const isLeaderless = findings.some(({ source }) => source === 'QuorumLost');
+  const silent = findings.filter(({ cause }) => cause === 'PodSilent');
+  const cutOff = pods.filter(({ name, ready, startedAt = Infinity, startingSince }) => {
+    const member = members.find(({ pod }) => pod === name);
+    const isAbout = ({ subjects }: Finding) => subjects.some((each) => each === name || each === member?.name);
+    if (member?.state === 'live' || member?.state === 'sealed' || known.some(isAbout)) return false;
+    // A process that stops responding after it was Ready hangs.
+    if (startingSince === undefined && silent.some(isAbout)) return false;
+    // A Ready pod that we cannot read may be well.
+    if (ready && (hasLeader ? member?.state === 'unknown' : !isLeaderless)) return false;
+    return now >= startedAt + joinWindow;
+  });
+  // Too few pods elect no leader on any network.
+  return new Set(hasLeader || cutOff.length >= quorum ? cutOff.map(({ name }) => name) : []);
+}
