@@ -97,6 +97,7 @@ test.each<[string, { state?: string; cause?: string; pod?: object; role?: string
   ['is not live', {}, true],
   ['cannot join a leader', { cause: 'VaultUninitialized' }, true],
   ['has been silent since it started', { cause: 'PodSilent' }, true],
+  ['exits, and logs a peer that it cannot resolve', { cause: 'PeerUnresolved', pod: { startedAt: undefined } }, true],
   ['is live', { state: 'live' }, false],
   ['is sealed', { state: 'sealed' }, false],
   ['has a known cause', { cause: 'MarkedRemoved' }, false],

@@ -25,20 +25,31 @@ const symptoms: ReadonlySet<string> = new Set([
 /** The same beside a leader. Without one, the store may only have to be initialized. */
 const failedJoins: ReadonlySet<string> = new Set(['Joining', 'NotClustered', 'VaultUninitialized']);
 
-/** The pods that have run for a while without taking part in the cluster, and for which no cause is known. */
+/** The pod's log says that it cannot reach a peer, but not why. */
+export function showsLostPeer({ cause }: Finding): boolean {
+  return cause === 'PeerUnreachable' || cause === 'PeerUnresolved';
+}
+
+/** The pods that log a lost peer, or have run for a while outside the cluster without a known cause. */
 export function cutOffPods(report: Report, pods: readonly Peer[], now: number): ReadonlySet<string> {
   const { members, findings, staleness, quorum = Math.floor(pods.length / 2) + 1 } = report;
   const hasLeader = members.some(({ role }) => role === 'leader');
-  const known = findings.filter(
-    (finding) => isCause(finding) && !symptoms.has(finding.cause) && !(hasLeader && failedJoins.has(finding.cause)),
-  );
+  const logged = findings.filter(showsLostPeer);
+  const known = findings
+    .filter((finding) => !showsLostPeer(finding))
+    .filter(
+      (finding) => isCause(finding) && !symptoms.has(finding.cause) && !(hasLeader && failedJoins.has(finding.cause)),
+    );
   if (staleness || known.some(({ subjects }) => subjects.length === 0)) return new Set();
   const isLeaderless = findings.some(({ source }) => source === 'QuorumLost');
   const silent = findings.filter(({ cause }) => cause === 'PodSilent');
   const cutOff = pods.filter(({ name, ready, startedAt = Infinity, startingSince }) => {
     const member = members.find(({ pod }) => pod === name);
     const isAbout = ({ subjects }: Finding) => subjects.some((each) => each === name || each === member?.name);
-    if (member?.state === 'live' || member?.state === 'sealed' || known.some(isAbout)) return false;
+    if (member?.state === 'live') return false;
+    // That also explains why it exits.
+    if (logged.some(isAbout)) return true;
+    if (member?.state === 'sealed' || known.some(isAbout)) return false;
     // A process that stops responding after it was Ready hangs.
     if (startingSince === undefined && silent.some(isAbout)) return false;
     // A Ready pod that we cannot read may be well.

@@ -5,7 +5,7 @@ import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { found } from '../report/findings.ts';
 import type { Report } from '../report/report.ts';
-import { cutOffPods } from './cut-off.ts';
+import { cutOffPods, showsLostPeer } from './cut-off.ts';
 import { peersOf } from './peers.ts';
 import { checkPolicies } from './policies.ts';
 import { nameUse } from './service-names.ts';
@@ -26,5 +26,9 @@ export async function withNetwork({ api, clock }: Session, report: Report, snaps
     return found(fault === likely ? 'Network' : 'Remark', cause, message, ...blocked);
   });
   const remarks = [...services.remarks, ...policies.remarks, ...names.unread];
-  return { ...report, findings: ranked([...report.findings, ...findings, ...remarks]) };
+  // The fault settles what such a log leaves open.
+  const others = report.findings.map((each) =>
+    likely && showsLostPeer(each) ? { ...each, source: 'Pod', steps: [] } : each,
+  );
+  return { ...report, findings: ranked([...others, ...findings, ...remarks]) };
 }
