@@ -46,7 +46,8 @@ export function withHealth(guarded: GuardContext, scope: Scope): RolloutContext 
     .flatMap(desiredPodsOf)
     .flatMap((name) => {
       const pod = runningPod(name, facts);
-      return pod ? [...runningTimers(pod, untimed), ...neverLiveTimer(pod, untimed)] : missingKey(name);
+      const stopped = severityOf(name, untimed) === severity.stopped ? [stoppedKey(name)] : [];
+      return pod ? [...stopped, ...runningTimers(pod, untimed), ...neverLiveTimer(pod, untimed)] : stopped;
     })
     .map((key) => [key, memory.failingSince?.get(key) ?? now.monotonic] as const);
   return { ...untimed, failingSince: new Map(timers) };
@@ -62,18 +63,20 @@ function runningTimers(pod: PodFacts, untimed: Untimed): readonly string[] {
   return level === severity.stopped ? [...levels, ...remembered] : remembered;
 }
 
-/** Starts when a missing pod appears. Ends when the pod is live, or may be without the guard's knowledge. */
+/** Starts when a pod follows a missing or stopped one. Ends when the pod is live, or may be without the guard's knowledge. */
 function neverLiveTimer(pod: PodFacts, untimed: Untimed): readonly string[] {
   const key = timerKey(pod, 'neverLive');
-  const isWatched = [key, missingKey(pod.name)].some((each) => untimed.context.memory.failingSince?.has(each));
+  const had = (each: string) => untimed.context.memory.failingSince?.has(each) === true;
+  const isWatched = had(key) || (had(stoppedKey(pod.name)) && !had(timerKey(pod, severity.stopped)));
   const isOut = untimed.verifiedCluster
     ? severityOf(pod.name, untimed) >= severity.notLive
     : isDown(pod, untimed.context.facts);
   return isWatched && isOut ? [key] : [];
 }
 
-function missingKey(pod: string): string {
-  return `${pod} missing`;
+/** By name, so that it outlasts a pod that is replaced between two polls. */
+function stoppedKey(pod: string): string {
+  return `${pod} stopped`;
 }
 
 function timerKey({ uid }: PodFacts, level: number | 'besideQuorum' | 'neverLive'): string {

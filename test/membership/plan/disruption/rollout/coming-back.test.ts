@@ -74,6 +74,13 @@ test('a fix reaches a pod without a PVC that has been down since its creation', 
   expect(evictionIn(guard)).toBe('arc-2 after 30s');
 });
 
+test('so does a fix for a pod that replaced a stopped one between two polls, but not for the stopped one', () => {
+  const guard = after((world) => stop(world, 'arc-2').storage.set('arc-2', withoutPvc)).traits({ rejoins: false });
+  expect(evictionIn(guard)).toBeUndefined();
+  stop(guard.world, 'arc-2', { uid: 'next' });
+  expect(evictionIn(guard)).toBe('arc-2 after 30s');
+});
+
 /** As Arc's chart runs it up to 26.09.1: one writer as the seed, two readers that vote, and a compactor that never joins. */
 function chart(leader: string, seeds = ['writer-0.writers:9100']): Guarded {
   const world = cluster()
