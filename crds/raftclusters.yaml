@@ -1527,6 +1527,11 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 256
+                coldStart:
+                  description:
+                    True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do
+                    not count as an outage.
+                  type: boolean
                 leftovers:
                   description: Former members whose leftover records in the store were cleaned up.
                   type: array

@@ -245,7 +245,7 @@ const texts = {
   ScalingUp: {
     meaning:
       'The operator is scaling the StatefulSet up to spec.replicas. Each pod must become a live member before the ' +
-      'next is added.',
+      'next is added. On QuorumHealthy: the store is new or was scaled to 0, and too few of its pods have started for quorum.',
     remedy: '',
   },
   ScalingWaits: {

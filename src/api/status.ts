@@ -135,6 +135,10 @@ export const raftClusterStatus = z
     deletionGuard: deletionGuard.optional(),
     disks: disks.optional(),
     dataCheck: dataCheck.optional(),
+    coldStart: z.boolean().optional().meta({
+      description:
+        'True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do not count as an outage.',
+    }),
     leftovers: leftovers.optional(),
     decommissioned: decommissioned.optional(),
     removal: removal.optional(),

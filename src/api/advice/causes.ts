@@ -2,6 +2,7 @@ import type { Reason } from '../reasons.ts';
 
 /** Causes in the members and their pods, more specific than any reason. */
 const memberCauses = [
+  'Starting',
   'PodNotRunning',
   'OutOfMemory',
   'InitContainerFails',

@@ -5,6 +5,7 @@ import type { Condition } from '../../api/conditions.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { counted } from '../../api/text.ts';
 import { inRange } from '../../membership/model/observation.ts';
+import { startingReason } from '../../membership/views/cold-start.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { worstOf } from '../io/outcome.ts';
@@ -74,9 +75,7 @@ export function conclude(
   const isKnown = health !== undefined && health.status !== 'Unknown';
   const hasLeader = health?.status === 'True';
   const unknowns = [
-    ...(isKnown || health?.reason === 'QuorumLost'
-      ? []
-      : [readFailure ?? `Cannot verify the leader${health ? ` (${health.reason})` : ''}.`]),
+    ...(isKnown || health?.reason === 'QuorumLost' ? [] : [readFailure ?? unknownHeadline(health)]),
     ...(hasLeader && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
     ...(hasLeader && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
   ];
@@ -106,6 +105,11 @@ export function conclude(
     members,
     ...(otherPods.length > 0 && { otherPods }),
   };
+}
+
+function unknownHeadline(health: Condition | undefined): string {
+  if (health?.reason === startingReason) return 'The store is starting.';
+  return `Cannot verify the leader${health ? ` (${health.reason})` : ''}.`;
 }
 
 /** What removing the dead voters would gain, if anything. */

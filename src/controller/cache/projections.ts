@@ -68,6 +68,7 @@ export function projectSet(object: k8s.StatefulSet): CachedSet {
   const bypassRequests = [object, template].flatMap(bypassRequestIn);
   const strategyType = field(strategy, 'type');
   const release = releaseIn(object.metadata);
+  const createdAt = timeOf(object.metadata.creationTimestamp);
   return {
     name,
     namespace,
@@ -98,6 +99,7 @@ export function projectSet(object: k8s.StatefulSet): CachedSet {
     ...(seeds.length > 0 && { seeds }),
     ...(bypassRequests.length > 0 && { bypassRequests }),
     ...(release && { release }),
+    ...(createdAt !== undefined && { createdAt }),
   };
 }
 

@@ -9,6 +9,7 @@ import { counted, labelOf } from '../../api/text.ts';
 import type { EventNote } from '../../kube/event-object.ts';
 import { matchesEntry } from '../../membership/model/identity.ts';
 import type { Named } from '../../membership/model/identity.ts';
+import { startingReason } from '../../membership/views/cold-start.ts';
 import { guardFailed, rolloutsHandedOver } from './guard-events.ts';
 
 /** An event without the reference to its RaftCluster. */
@@ -163,7 +164,7 @@ function conditionsChanged(before: RaftClusterStatus, after: RaftClusterStatus):
     .filter(({ type }) => eventConditions.has(type))
     .filter(({ type, status, reason }) => known.get(type)?.status !== status || known.get(type)?.reason !== reason)
     .map(({ type, status, reason, message }) => {
-      const bad = (type === 'QuorumHealthy' && status !== 'True') || type === 'Stalled';
+      const bad = (type === 'QuorumHealthy' && status !== 'True' && reason !== startingReason) || type === 'Stalled';
       return { type: bad ? 'Warning' : 'Normal', reason, action: 'Observe', note: message };
     });
 }

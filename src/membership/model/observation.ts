@@ -129,6 +129,8 @@ export interface SetFacts {
   readonly generation: number;
   readonly observedGeneration: number;
   readonly deleting: boolean;
+  /** In wall milliseconds of the API server. No action depends on it. */
+  readonly createdAt?: number;
   readonly replicas: number;
   readonly start: number;
   /** Pods that exist, condemned and Terminating ones included. */

@@ -10,6 +10,7 @@ import type { ConditionReport, ScalingRecord } from '../model/records.ts';
 import { wasScaled } from '../model/stored-conditions.ts';
 import type { Memory } from '../state/memory.ts';
 import { leavingPod } from '../state/planned-removal.ts';
+import { startingReason } from '../views/cold-start.ts';
 import { isHibernating } from '../views/hibernation.ts';
 import { isUndoDue, planRestorePod } from './actions/restore-pod.ts';
 import { planScaleUp } from './actions/scale-up.ts';
@@ -154,6 +155,8 @@ function withDeadline(progress: Progress, scaling: ScalingContext): Progress {
   const { finding, until } = progress;
   if (finding.reason !== 'ScalingWaits' || until !== undefined) return progress;
   const { desired, context } = scaling;
+  // Nodes and images can take longer, and an alert reports a start that lasts.
+  if (context.state.problem?.reason === startingReason) return progress;
   const { scalingWait: before } = context.memory;
   const scalingWait = before?.desired === desired ? before : { desired, since: context.now.monotonic };
   const due = scalingWait.since + deadline;

@@ -22,6 +22,7 @@ import type { Context } from '../state/context.ts';
 import { trimRemovals, withLateRemovals } from '../state/removal-history.ts';
 import { isVerified } from '../state/removal-progress.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
+import { coldStartAfter } from '../views/cold-start.ts';
 import { dataCheckAfter } from '../views/history.ts';
 import { faultTolerance } from '../views/quorum.ts';
 import type { RaftState } from '../views/raft-state.ts';
@@ -65,10 +66,16 @@ export function renderStatus(
     ...(deletionGuard && { deletionGuard }),
     ...disksAfter(context),
     ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
+    ...(!hasStayingQuorum(context) && coldStartAfter(context)),
     ...recordsAfter(context),
     ...storedFindings(diagnosis.findings.map((finding) => withLook(finding, { ...assessed, context }))),
     conditions: renderConditions(diagnosis, context),
   };
+}
+
+/** The pods of a store that was just scaled to 0 keep their leader while they terminate. */
+function hasStayingQuorum({ state, raft }: Context): boolean {
+  return state.leader !== undefined && raft.stayingVoters.size >= raft.quorum;
 }
 
 /** Acknowledges a requested reconcile. */

@@ -9,6 +9,7 @@ import type { Budget } from '../model/budget.ts';
 import { wasSuspended } from '../model/stored-conditions.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { Context } from '../state/context.ts';
+import { coldStartAfter } from '../views/cold-start.ts';
 import { withCondition } from './conditions.ts';
 import { storedFindings } from './findings.ts';
 import { handled, withoutLiveCounts } from './status.ts';
@@ -78,7 +79,13 @@ export function suspendedStatus(
   const { facts, settings, now } = context;
   const { condition, findings } = diagnoseGuard(guard.outcome, context);
   const { generation } = facts.cluster;
-  const { disruptionGuard: _, deletionGuard: _lists, findings: _findings, ...status } = facts.cluster.status;
+  const {
+    disruptionGuard: _,
+    deletionGuard: _lists,
+    findings: _findings,
+    coldStart: _cold,
+    ...status
+  } = facts.cluster.status;
   const deletionGuard = deletionGuardAfter({ facts, settings });
   const statefulSets = settings.statefulSets.map(({ set: name }) => {
     const set = facts.sets.get(name);
@@ -97,6 +104,7 @@ export function suspendedStatus(
     conditions: withCondition(status.removal ? conditions : resting, 'Suspended', suspended, { facts, now }),
     ...(guard.status && { disruptionGuard: guard.status }),
     ...(deletionGuard && { deletionGuard }),
+    ...coldStartAfter(context),
     ...storedFindings(findings),
     ...(rows && { statefulSets: rows.map((row) => withRetention(row, knownSet({ set: row.name }, facts))) }),
   };

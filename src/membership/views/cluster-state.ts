@@ -5,6 +5,7 @@ import { symptom } from '../model/explanation.ts';
 import { labelIn, viewLabel } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
+import { unlessStarting } from './cold-start.ts';
 import type { CommitProof } from './commit-proof.ts';
 import { dataProblem, lostHistory } from './history.ts';
 import type { RaftState } from './raft-state.ts';
@@ -61,7 +62,7 @@ export function clusterState(
   const { leader, claims } = raft;
   if (claims.highest && !leader) return withoutLeader(unusableClaim(claims.highest, raft), 'Unknown');
   if (!leader) {
-    const { quorumHealthy, ...why } = leaderless(facts, settings, raft);
+    const { quorumHealthy, ...why } = unlessStarting(leaderless(facts, settings, raft), { facts, settings, raft });
     return withoutLeader(why, quorumHealthy);
   }
   // 3. A quorum of live voters follows it, itself included.

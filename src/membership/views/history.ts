@@ -8,6 +8,7 @@ import { podName } from '../model/observation.ts';
 import type { Facts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
 import { lastQuorumReason, outageStart } from '../model/stored-conditions.ts';
+import { startingReason } from './cold-start.ts';
 import type { PodView } from './leadership.ts';
 import { lastKnownVoters } from './leaderless-voters.ts';
 import { problem } from './no-leader.ts';
@@ -93,8 +94,10 @@ interface DataCheck {
   readonly required: readonly string[];
 }
 
+const lossReasons: ReadonlySet<string | undefined> = new Set(['QuorumLost', startingReason]);
+
 /** After these, members may hold different histories under the same cluster ID, member IDs and log positions. */
-const suspectReasons: ReadonlySet<string | undefined> = new Set(['QuorumLost', 'SplitBrain', 'ViewsDisagree']);
+const suspectReasons: ReadonlySet<string | undefined> = new Set([...lossReasons, 'SplitBrain', 'ViewsDisagree']);
 
 /** A member goes live seconds after its PVC is created, and the two times come from different clocks. Milliseconds. */
 const clockSkew = 300_000;
@@ -148,7 +151,7 @@ export function dataCheckAfter(
   const voters = found ? open.voters : uncompared(open.voters, comparison);
   const required = voters.filter((id) => comparison.kind === 'different' || open.required.includes(id));
   // An empty list records that this loss of quorum calls for no comparison.
-  if (voters.length === 0) return found?.reason === 'QuorumLost' ? { dataCheck: { voters } } : {};
+  if (voters.length === 0) return lossReasons.has(found?.reason) ? { dataCheck: { voters } } : {};
   return { dataCheck: { voters, ...(required.length > 0 && { required }) } };
 }
 

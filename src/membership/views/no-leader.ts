@@ -30,7 +30,7 @@ export function problem(reason: Reason, message: Explanation): Problem {
   return { reason, message };
 }
 
-type Diagnosis = Problem & { readonly quorumHealthy: 'False' | 'Unknown' };
+export type Diagnosis = Problem & { readonly quorumHealthy: 'False' | 'Unknown' };
 
 /**
  * Diagnoses a cluster in which no node claims leadership. The loss is verified only if so many voters are deleted, not

@@ -47,6 +47,10 @@ export const quorumScenarios = [
     series: [reports('voters', '3x60'), reports('ready', '0x60', { reason: 'AdminUnreachable' })],
     silentAt: ['1m', '10m', '30m'],
   }),
+  lost('is silent about a store that is starting, however long', {
+    series: [reports('voters', '3x60'), reports('ready', '0x60', { reason: 'ScalingUp' })],
+    silentAt: ['1m', '10m', '30m'],
+  }),
   lost('is silent while one voter of three is down', {
     series: [...counts(3, 2), reports('ready', '1x60', { reason: 'Healthy' })],
     silentAt: ['1m', '30m'],

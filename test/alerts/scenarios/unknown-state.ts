@@ -37,6 +37,15 @@ export const unknownStateScenarios = [
     series: [reports('suspended', '0x60'), reports('ready', '0x60', { reason: 'Hibernating' })],
     silentAt: ['10m', '25m'],
   }),
+  unknown('fires ten minutes after a store was woken, if it is still starting', {
+    series: [
+      reports('suspended', '0x60'),
+      reports('ready', '0x19 stale', { reason: 'Hibernating' }),
+      reports('ready', '_x20 0x40', { reason: 'ScalingUp' }),
+    ],
+    silentAt: ['19m30s'],
+    firesAt: ['20m'],
+  }),
   unknown('leaves a lost quorum to its own alert, even without counts', {
     series: [reports('suspended', '0x60'), reports('ready', '0x60', { reason: 'QuorumLost' })],
     silentAt: ['10m', '25m'],

@@ -11,10 +11,12 @@ import type { Assessment } from '../../assess/assessment.ts';
 import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
 import { viewLabel } from '../../model/identity.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
+import { startingReason } from '../../views/cold-start.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
 import { inWords } from '../advice/in-words.ts';
 import { outsideAdvice } from '../pods/outside.ts';
 import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../pods/quorum.ts';
+import { startingAdvice } from '../pods/starting.ts';
 import { blockedDeparture, membershipFault } from './members-sync.ts';
 import { whyRemovalsAreUnsupported } from './progress.ts';
 import type { Reported, Results } from './results.ts';
@@ -153,6 +155,7 @@ function adviceOn(reason: Reason, results: Results): Message | undefined {
   if (reason === 'Unmanaged') return outsideAdvice(context);
   if (reason === 'AdminUnauthorized' || reason === 'AdminForbidden') return lockoutAdvice(facts, settings);
   const loss = raft.claims.highest ? undefined : dataLossAdvice(facts, settings, raft);
+  if (reason === startingReason) return loss ?? startingAdvice(context);
   return loss ?? (reason === 'AdminUnreachable' ? podAdvice(context) : undefined);
 }
 
