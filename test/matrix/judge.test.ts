@@ -64,6 +64,12 @@ test.each<[string, Partial<Evidence>, string]>([
   expect(checksFailedBy(changes)).toEqual([check]);
 });
 
+test('accepts only a warning for a routine operation, and not that for Stalled', () => {
+  const stalled = [...warning, { name: 'RaftClusterStalled', severity: 'warning' }];
+  const results = [warning, evidence.alerts, stalled].map((alerts) => checksFailedBy({ alerts }, { isRoutine: true }));
+  expect(results).toEqual([[], ['alert'], ['alert']]);
+});
+
 test('rejects Healthy while the failure disables a voter that the store still lists', () => {
   expect(checksFailedBy(servingAndHealthy, { disablesVoter: true })).toEqual(['truth']);
 });

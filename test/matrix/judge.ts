@@ -84,7 +84,9 @@ export function judgeEnding({ isHealthy, isGuarded, unlisted, kept, lost, alerts
 function judgeAlerts(expected: Expectation, { alerts, samples }: Evidence): readonly Finding[] {
   const canWrite = samples.every((sample) => sample.canWrite);
   const falsePages = alerts.filter(({ severity }) => severity === 'critical' && canWrite);
+  const alarms = alerts.filter(({ name, severity }) => severity === 'critical' || name === 'RaftClusterStalled');
   return findings('alert', [
+    ...alarms.map(({ name }) => expected.isRoutine === true && `${name} fires for a routine operation`),
     !alerts.some(({ name }) => expected.alerts.includes(name)) && `${expected.alerts.join(' or ')} does not fire`,
     ...falsePages.map(({ name }) => `${name} is critical, and fires while clients can write`),
   ]);

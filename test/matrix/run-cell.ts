@@ -29,8 +29,10 @@ export interface CellOptions {
 export async function runCell(subject: Subject, cell: Cell, options: CellOptions): Promise<CellResult> {
   const { cluster, timeline, twin } = subject;
   try {
-    await twin.start();
-    await subject.require('a healthy store', () => timeline.now >= LEAD && subject.isHealthy);
+    if (cell.installs !== true) {
+      await twin.start();
+      await subject.require('a healthy store', () => timeline.now >= LEAD && subject.isHealthy);
+    }
     timeline.note('TEST', cell.name);
     await cell.fail(subject);
     if (!cell.canWrite) await subject.require('writes to fail', () => !twin.client.isServing);

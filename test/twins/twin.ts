@@ -105,6 +105,11 @@ export class Twin<S extends Store = Store> {
   /** Waits for the store, but not for its guards. */
   async form(): Promise<void> {
     await this.#createNamespace();
+    await this.complete();
+  }
+
+  /** Does what the store needs beyond its manifests, also after `install`. */
+  async complete(): Promise<void> {
     // Under OrderedReady, a store whose probe needs quorum could never form.
     const parallel = { ...this.site, setup: { ...this.site.setup, policy: 'Parallel' } } as const;
     await this.#pipeline.apply(this.#render(parallel).slice(0, -1));

@@ -4,6 +4,7 @@ import type { Cell } from './cell.ts';
 import { changeFailures } from './changes.ts';
 import { networkFailures } from './network.ts';
 import { podFailures } from './pods.ts';
+import { starts } from './starts.ts';
 import { storageFailures } from './storage.ts';
 
 const failures = Object.entries({
@@ -12,6 +13,7 @@ const failures = Object.entries({
   ...changeFailures,
   ...accessFailures,
   ...networkFailures,
+  ...starts,
 });
 const matrix = failures.flatMap(([failure, scenarioOn]) =>
   STORE_NAMES.map((store) => Object.assign({ name: `${store}/${failure}`, store }, scenarioOn(store))),

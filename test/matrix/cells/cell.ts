@@ -31,6 +31,8 @@ export interface Scenario extends Expectation {
   readonly isBehindService?: boolean;
   /** An image that only this failure needs. */
   readonly image?: string;
+  /** `fail` installs the store. Otherwise it finds a healthy one. */
+  readonly installs?: boolean;
   /** Resolves once the failure is present. */
   readonly fail: (subject: Subject) => Promise<void>;
   /** Confirmed by the client before the status is judged. */
@@ -52,6 +54,8 @@ export interface Expectation {
   readonly cause: readonly RegExp[];
   /** What only the plugin can see. Both of its screens must match each of these. */
   readonly pluginCause?: readonly RegExp[];
+  /** Neither a critical alert nor that for Stalled may fire, although clients cannot write. */
+  readonly isRoutine?: boolean;
   /** One of these must fire. */
   readonly alerts: readonly string[];
 }
