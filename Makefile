@@ -64,7 +64,7 @@ test-times: ### Show the duration of each step in the last run of each lane.
 	@tail -n +1 dist/test*-times.txt
 
 ##@ Run one suite
-.PHONY: e2e twins matrix incidents simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
+.PHONY: e2e twins matrix incidents simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster routine contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
 
 e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=plugin runs matching files. STORE=etcd [VERSION=3.5] runs all scenarios of a store.
 	@$(if $(STORE),node scripts/e2e-stores.ts $(STORE) $(VERSION),$(if $(VERSION),$(error VERSION needs STORE))SCENARIOS=all $(JEST) --selectProjects e2e --runInBand)
@@ -114,6 +114,9 @@ e2e-weaviate: needs-all install dist/operator.js ### Run the end-to-end scenario
 
 e2e-cluster: needs-all install $(OPERATOR_ARCHIVE) ### Run end-to-end and failover scenarios on the two-node cluster. ONLY='^HA' runs matching titles.
 	@node test/cluster/e2e.ts '$(ONLY)'
+
+routine: needs-all install $(OPERATOR_ARCHIVE) ### Check on the two-node cluster that routine operations fire no critical alert. RECORD=1 updates the recording.
+	@node test/cluster/routine/main.ts
 
 contract: $(if $(ARC),needs-node,needs-all) install ### Run the Arc admin API contract tests against arcd. ARC=http://…,http://… [TOKEN=…] tests that cluster instead.
 	@node test/stores/arc/contract/contract.check.ts

@@ -20,7 +20,10 @@ const notTests = [
 ];
 
 /** The files that a make target runs. */
-const makeTargets: Readonly<Record<string, string>> = { 'e2e-cluster': 'test/cluster/{e2e,*.scenarios}.ts' };
+const makeTargets: Readonly<Record<string, string>> = {
+  'e2e-cluster': 'test/cluster/{e2e,*.scenarios}.ts',
+  routine: 'test/cluster/routine/main.ts',
+};
 
 /** Loads every file of `coveredTests`. */
 const coveredSuite = 'test/jest/covered.suite.ts';

@@ -45,6 +45,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     },
     { name: 'staticcheck: arcd', command: 'go', args: ['tool', 'staticcheck', './...'], ...arcd },
     { ...suite('alerts', 'test/alerts/rules.check.ts'), ...needsPrometheus },
+    { ...suite('alerts: recorded routine operations', 'test/cluster/routine/replay.check.ts'), ...needsPrometheus },
     { ...suite('dashboard: valid PromQL', 'test/dashboard/expressions.check.ts'), ...needsPrometheus },
     { ...script('GitHub workflows', 'scripts/actionlint.ts'), shown: /^(building|downloading) / },
     ...endToEndFiles

@@ -116,6 +116,13 @@ const bedParts: readonly Part[] = [
         count: summaryLine,
         ...needsRoot,
       }),
+      real({
+        name: 'real nodes: routine operations',
+        command: 'make',
+        args: ['routine'],
+        count: summaryLine,
+        ...needsRoot,
+      }),
       real({ ...script('real nodes: clean up when interrupted', 'test/cluster/interrupt.check.ts'), ...needsRoot }),
     ],
   },

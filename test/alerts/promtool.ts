@@ -53,16 +53,44 @@ export async function testRules(promtool: string, trials: readonly Trial[]): Pro
   );
 }
 
+/** An expression, and the label sets of its result after `time` seconds. Every value must be 1. */
+export interface Query {
+  readonly expr: string;
+  readonly time: number;
+  readonly labels: readonly string[];
+}
+
+interface QueryTrial {
+  readonly groups: readonly RuleGroup[];
+  readonly series: readonly { readonly series: string; readonly values: string }[];
+  readonly queries: readonly Query[];
+}
+
+/** The errors of each trial. Samples and evaluations of the rules are `step` seconds apart. */
+export function testQueries(promtool: string, trials: readonly QueryTrial[], step: number): Promise<readonly string[]> {
+  const interval = `${step}s`;
+  const suites = trials.map(({ groups, series, queries }) => {
+    const promql_expr_test = queries.map(({ expr, time, labels }) => ({
+      expr,
+      eval_time: `${time}s`,
+      exp_samples: labels.map((each) => ({ labels: each, value: 1 })),
+    }));
+    return { groups: groups.map(withoutAnnotations), tests: [{ interval, input_series: series, promql_expr_test }] };
+  });
+  return runSuites(promtool, suites, interval);
+}
+
 /** Runs all suites in one process, because startup dominates a short run. */
 async function runSuites(
   promtool: string,
   suites: readonly { readonly groups: readonly object[]; readonly tests: readonly object[] }[],
+  interval = '30s',
 ): Promise<readonly string[]> {
   return inFolder(async (folder) => {
     const files = suites.map(({ groups, tests }, index) => {
       const rules = `rules-${index}.yaml`;
       file(folder, rules, { groups });
-      return file(folder, `test-${index}.yaml`, { rule_files: [rules], evaluation_interval: '30s', tests });
+      return file(folder, `test-${index}.yaml`, { rule_files: [rules], evaluation_interval: interval, tests });
     });
     if (files.length === 0) return [];
     const { stdout, stderr } = await output(promtool, ['test', 'rules', ...files]);

@@ -35,7 +35,11 @@ export class Prometheus {
     this.#url = url;
   }
 
-  static async start(bed: Bed, program: string, targets: readonly Target[]): Promise<Prometheus> {
+  static async start(
+    bed: Pick<Bed, 'controlPlane' | 'onStop' | 'processes' | 'run'>,
+    program: string,
+    targets: readonly Target[],
+  ): Promise<Prometheus> {
     const folder = bed.run.folder('prometheus');
     mkdirSync(folder, { recursive: true });
     const rules = bed.run.file('prometheus/rules.yaml', stringify({ groups: ruleGroups() }));

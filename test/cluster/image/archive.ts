@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -38,4 +39,11 @@ export function imageArchive(folder: string, name: string, config: ImageSettings
   run('tar', '--create', '-f', `${folder}.tar`, '-C', staging, 'manifest.json', 'config.json', 'layer.tar');
   rmSync(staging, { recursive: true });
   return `${folder}.tar`;
+}
+
+/** The configuration and the layer of an archive that `imageArchive` wrote. */
+export function readArchive(archive: string): { readonly config: { config: ImageSettings }; readonly layer: Buffer } {
+  const extract = (file: string) => execFileSync('tar', ['-xOf', archive, file], { maxBuffer: Infinity });
+  const config = JSON.parse(extract('config.json').toString()) as { config: ImageSettings };
+  return { config, layer: extract('layer.tar') };
 }

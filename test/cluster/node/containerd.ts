@@ -11,6 +11,11 @@ export function containerdSocket(folder: string): string {
   return join(folder, 'containerd.sock');
 }
 
+/** Has a subfolder with a `hosts.toml` for each registry, which containerd reads at every pull. */
+export function registriesFolder(folder: string): string {
+  return join(folder, 'registries');
+}
+
 /** A node's containerd, which runs in the node's network namespace and keeps all its state in `folder`. */
 export function containerd(programs: Programs, place: NodeNetwork, folder: string): ProcessSpec {
   const cni = join(folder, 'cni');
@@ -46,6 +51,8 @@ state = "${folder}/containerd/state"
   snapshotter = "overlayfs"
   [plugins."io.containerd.cri.v1.images".pinned_images]
     sandbox = "${PAUSE_IMAGE}"
+  [plugins."io.containerd.cri.v1.images".registry]
+    config_path = "${registriesFolder(folder)}"
 [plugins."io.containerd.cri.v1.runtime"]
   # Without CAP_SYS_RESOURCE runc dies with "can't get final child's PID from pipe: EOF".
   restrict_oom_score_adj = true

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { execFile } from 'node:child_process';
@@ -8,8 +8,9 @@ import type { Managed, Processes, ProcessSpec } from '../../testbed/processes.ts
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { Programs } from '../build/programs.ts';
 import type { NodeNetwork } from '../network/network.ts';
-import { run } from '../machine/shell.ts';
+import { run, tryRun } from '../machine/shell.ts';
 import { containerd, containerdSocket } from './containerd.ts';
+import { processesOf, TASKS } from './containers.ts';
 import { kubelet, type KubeletOptions } from './kubelet.ts';
 
 const READY = 60_000;
@@ -72,6 +73,14 @@ export class ClusterNode {
   /** Simulates a lost node: it stops reporting, while its containers keep running. */
   async stopKubelet(): Promise<void> {
     await this.#kubelet.stop(GRACE);
+  }
+
+  /** Simulates a power cut: the kubelet, every container and every sandbox die. `startKubelet` boots the node again. */
+  async powerOff(): Promise<void> {
+    this.#kubelet.signal('SIGKILL');
+    await this.#kubelet.exited;
+    // The other containers of a pod die with its sandbox if they share its processes.
+    tryRun('kill', '-KILL', ...readdirSync(join(this.folder, TASKS)).flatMap(processesOf).map(String));
   }
 
   startKubelet(): void {

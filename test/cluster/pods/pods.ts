@@ -13,7 +13,7 @@ type PodKey = `${string}/${string}`;
 interface ContainerStatus {
   readonly containerID?: string;
   readonly ready: boolean;
-  readonly state?: { readonly running?: unknown };
+  readonly state?: { readonly running?: unknown; readonly waiting?: { readonly reason?: string } };
 }
 
 export interface ClusterPod extends KubeObject {
