@@ -92,8 +92,10 @@ function voterPods(seen: Seen): { readonly usable: readonly string[]; readonly q
   return { usable, quorum: quorumOf(pods.length) };
 }
 
-/** A node autoscaler, a registry or the controller of a Secret normally ends these. */
+/** The kubelet, a node autoscaler, a registry or the controller of a Secret normally ends these. */
 const passing: ReadonlySet<string> = new Set([
+  'Pending',
+  'Terminating',
   unschedulable,
   'SchedulingGated',
   'ImagePullBackOff',
@@ -102,7 +104,7 @@ const passing: ReadonlySet<string> = new Set([
 
 function hasYetToRun(pod: string, seen: Seen): boolean {
   const why = whyNotRunning(pod, seen);
-  return why ? !why.isStuck || passing.has(why.reason) : typeof seen.facts.pods.get(pod) !== 'object';
+  return why ? passing.has(why.reason) : typeof seen.facts.pods.get(pod) !== 'object';
 }
 
 function hasFailed(pod: string, seen: Seen): boolean {

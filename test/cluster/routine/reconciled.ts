@@ -1,5 +1,6 @@
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import { projectCluster, projectPod, projectSet } from '../../../src/controller/cache/projections.ts';
+import { withFailing } from '../../../src/controller/observe/failing-container.ts';
 import { clusterSamples } from '../../../src/controller/report/cluster-metrics.ts';
 import type * as k8s from '../../../src/kube/models.ts';
 import { decide } from '../../../src/membership/decide.ts';
@@ -9,6 +10,7 @@ import { newMemory } from '../../../src/membership/state/memory.ts';
 import type { Sample } from '../../../src/ports/metrics.ts';
 import { storedObject } from '../../api/raft-cluster-object.ts';
 import { World } from '../../membership/world.ts';
+import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { seriesOf, STEP } from './recording.ts';
 import type { Change, Recording, Series } from './recording.ts';
 
@@ -32,9 +34,10 @@ function statusesOf(changes: readonly Change[], { start, samples }: Recording, k
   let status = changes[0]?.sample === 1 ? healthyStatus() : {};
   return Array.from({ length: samples }, (_, sample) => {
     const objects = new Map(changes.filter((each) => each.sample <= sample).map(({ name, object }) => [name, object]));
-    const world = worldOf(objects, kept(status));
+    const wall = start + sample * STEP * 1000;
+    const world = worldOf(objects, kept(status), wall);
     if (!world) return undefined;
-    const now = { ...world.now(), wall: start + sample * STEP * 1000 };
+    const now = { ...world.now(), wall };
     const memory = newMemory(world.uid, now.monotonic, 0);
     ({ status } = decide(installedAt(start, world.observe()), memory, now, world.environment));
     return status;
@@ -47,14 +50,18 @@ function healthyStatus(): RaftClusterStatus {
 }
 
 /** The store's responses were not recorded. Here Ready pods respond, and have a leader if they are a quorum. */
-function worldOf(objects: ReadonlyMap<string, object | undefined>, status: RaftClusterStatus): World | undefined {
+function worldOf(
+  objects: ReadonlyMap<string, object | undefined>,
+  status: RaftClusterStatus,
+  wall: number,
+): World | undefined {
   const recorded = objects.get('etcd');
   if (!recorded) return undefined;
   const set = projectSet(recorded as k8s.StatefulSet);
   const world = new World().set(set.name, { ...set, observedGeneration: set.generation }).voters(3);
   const ready = desiredPodsOf({ ...set, replicas: 3 }).filter((name) => {
     const object = objects.get(name);
-    const pod = object && { ...projectPod(object as k8s.Pod), ownerUid: set.uid };
+    const pod = object && { ...withFailing(projectPod(object as k8s.Pod), ETCD_PORTS.client, wall), ownerUid: set.uid };
     world.pod(name, pod ?? 'absent');
     if (pod?.ready !== true) world.hangs(name);
     return pod?.ready;

@@ -13,7 +13,7 @@ export const replayed = ['install', 'wake', 'outage'] as const;
 
 /** Of these objects, only the fields with these names are kept, at any depth. */
 const FIELDS = `
-  metadata name uid creationTimestamp deletionTimestamp spec replicas podManagementPolicy nodeName
+  metadata name uid creationTimestamp deletionTimestamp spec replicas podManagementPolicy nodeName containers
   status phase podIP conditions type reason lastTransitionTime containerStatuses ready started restartCount
   state lastState waiting running terminated exitCode startedAt finishedAt
 `

@@ -92,6 +92,11 @@ describe.each([
     expect(ready(down(given(), waiting(why)))).toBe(lost);
   });
 
+  test('is down as soon as its pods have exited once', () => {
+    const failing = { name: 'arc', role: 'store', state: 'exited' } as const;
+    expect(ready(down(up(given(), { ready: false }), { ...crashing, failing }, ['arc-1', 'arc-2']))).toBe(lost);
+  });
+
   test.each(['sealed', 'removed'] as const)('is not starting if most of its pods are %s', (failure) => {
     const world = down(given(), unscheduled, ['arc-2']);
     for (const pod of ['arc-0', 'arc-1']) world.pod(pod, { ready: false }).responds(pod, failed(failure));
