@@ -51,7 +51,7 @@ const trials = [
   trial(
     'control: an operator that forgets status.coldStart pages for both starts',
     shipped,
-    reconciled(recording, ({ coldStart: _, ...status }) => status),
+    reconciled(recording, (status) => ({ ...status, coldStart: false })),
     startsPageToo,
   ),
 ];

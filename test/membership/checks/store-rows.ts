@@ -26,6 +26,15 @@ export const storeRows: Cases<'leaderAccepts' | 'viewsAgree' | 'quorumKept' | 'n
     ],
     ['there is no leader', 'Blocked NoLeader', () => settled().leader(undefined)],
     ['quorum is lost', 'Blocked QuorumLost', () => settled().leader(undefined).hangs('arc-2')],
+    [
+      'the store is starting',
+      'Blocked ScalingUp',
+      () => {
+        const world = settled().leader(undefined).hangs('arc-1', 'arc-2');
+        world.status = { ...world.status, coldStart: true };
+        return world.pod('arc-1', { stopped: 'all', ready: false }).pod('arc-2', { stopped: 'all', ready: false });
+      },
+    ],
     ['the leader does not respond', 'Blocked AdminUnreachable', () => settled().hangs('arc-0')],
     [
       'the token is wrong',
