@@ -63,7 +63,7 @@ const member = z.object({
   selfReport,
   replicaProblem: z.string().min(1).max(64).overwrite(intern).optional().meta({
     description:
-      'NATS only. Why streams on this live member may be unavailable: StorageFull, StreamOffline, or NotCurrent once that has lasted 30 s.',
+      'NATS only. What is wrong with streams on this live member: StorageFull, StreamOffline, or after 30 s NotCurrent or MessagesMissing.',
   }),
   verdict: z.enum(verdicts).meta({
     description:

@@ -93,6 +93,7 @@ function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
     exemptPod: undefined,
     rolloutWait: undefined,
     replicaProblems: undefined,
+    copies: undefined,
   };
   return { status, action: undefined, memory: { ...memory, ...unobserved }, requeueAt: Infinity };
 }

@@ -14,6 +14,8 @@ const memberCauses = [
   'MarkedRemoved',
   'LeftOverMember',
   'ReplicaNotCurrent',
+  'MessagesMissing',
+  'TooFewPods',
 ] as const;
 
 /** The same for the disruption guard. */
@@ -33,6 +35,7 @@ const reportCauses = [
   'VaultSealed',
   'VaultUninitialized',
   'StreamsUnhealthy',
+  'StreamsOffline',
   'QueryFailed',
   'EvidenceUnread',
   'ServiceMissing',

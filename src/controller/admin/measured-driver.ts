@@ -24,7 +24,7 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     const result = await timed(operation, run);
     return wasShort() ? { ...result, wasShortOfCpu: true } : result;
   };
-  const { recheck, transferLeadership, changeLearner, readPlacement, readReplicas, evacuate, login } = driver;
+  const { recheck, transferLeadership, changeLearner, readPlacement, readReplicas, compareCopies, evacuate, login } = driver;
   return {
     ...driver,
     read: (...request) => marked('read', () => driver.read(...request)),
@@ -36,6 +36,9 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     }),
     ...(readReplicas && {
       readReplicas: async (...query) => timed('readPlacement', async () => readReplicas(...query)),
+    }),
+    ...(compareCopies && {
+      compareCopies: async (...query) => timed('readPlacement', async () => compareCopies(...query)),
     }),
     ...(evacuate && {
       evacuate: async (node, id, mayStillSend) => timed('evacuate', async () => evacuate(node, id, mayStillSend)),

@@ -26,6 +26,7 @@ import { isSameAfterPoll, isSameSpec, StaleReadError } from '../cache/changes.ts
 import { isReadable, projectCluster, projectPod, projectSet } from '../cache/projections.ts';
 import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { raftClusters } from '../cache/resource.ts';
+import { readCopies } from './copy-reader.ts';
 import { DataReader } from './data-reader.ts';
 import { factsOf } from './facts.ts';
 import { withFailingContainers } from './failing-container.ts';
@@ -107,8 +108,9 @@ export class Observer {
     );
     const polledAt = this.#clock.now().monotonic;
     const history = await this.#data.readHistory(cluster, access, first, signal, true);
+    const copies = access.driver.compareCopies && (await readCopies(request, first, this.#poller.podsToQuery(cluster), this.#clock));
     const isStale =
-      history.comparison !== undefined &&
+      (history.comparison ?? copies) !== undefined &&
       this.#clock.now().monotonic - polledAt > longestComparison * access.latencyFactor;
     const readings = isStale ? await this.#poller.poll(request, steady) : first;
     const disks = detectsLostDisks(cluster) ? await this.#data.readDisks(cluster, readings, signal, access) : undefined;
@@ -123,6 +125,7 @@ export class Observer {
       ...(disks && { disks }),
       ...(placement && { placement }),
       ...(replicaPlacement && { replicaPlacement }),
+      ...(copies && { copies }),
       ...history,
       tokenExpiresAt: access.tokenExpiresAt,
       certificates: access.certificates.status,

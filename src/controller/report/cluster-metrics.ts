@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { messagesMissing } from '../../api/replica-problems.ts';
 import { idKey, ordinalKey } from '../../membership/state/absence-timers.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Sample, Sampled } from '../../ports/metrics.ts';
@@ -69,7 +70,7 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   removal_blocked: unlessSuspended((status) => whileTrue(status, 'RemovalBlocked')),
   stalled: unlessSuspended((status) => whileTrue(status, 'Stalled')),
   members_behind: unlessSuspended(({ members = [] }) => {
-    const { length } = members.filter(({ replicaProblem }) => replicaProblem === 'NotCurrent');
+    const { length } = members.filter(({ replicaProblem }) => replicaProblem === 'NotCurrent' || replicaProblem === messagesMissing);
     return length > 0 ? [length] : [];
   }),
   writes_refused: unlessSuspended(writesRefused),

@@ -22,6 +22,7 @@ import { hasLostDisk } from '../checks/disk-checks.ts';
 import { memberTarget, recordedTargets } from '../state/target.ts';
 import { learnerChangeIn, unstartedLearnersIn } from '../state/learners.ts';
 import { pendingRemovalsIn } from '../state/pending-removals.ts';
+import { copyHistoryIn } from '../state/copy-history.ts';
 import { replicaProblemsIn } from '../state/replica-problems.ts';
 
 /** What a decision needs besides the observation and the memory. */
@@ -63,6 +64,7 @@ export function buildContext(
     unstartedLearners: orNothing(unstartedLearnersIn(context, before)),
     evacuations: dataPolicyOf(context).evacuation?.track(context, { ...before, ...timers }),
     replicaProblems: replicaProblemsIn(context, before),
+    copies: copyHistoryIn(context, before),
     predictedRemoval: undefined,
   };
   const inFlight = removalProgress.kind === 'inFlight';

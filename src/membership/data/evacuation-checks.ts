@@ -13,6 +13,7 @@ import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';
 import type { DataInputs } from './data-policy.ts';
+import { refuseDiffering } from './fuller-copies.ts';
 import { commandFor, describeMoveInProgress, firstImmovable, needsUser, othersNeedUser } from './manual-steps.ts';
 import { refuseOverfull, refuseStranded, withDeparted } from './room-checks.ts';
 
@@ -26,6 +27,7 @@ export const evacuationChecks = [
   ['enoughMembers', enoughMembers],
   ['receiverAvailable', receiverAvailable],
   ['roomKept', roomKept],
+  ['copiesAgree', copiesAgree],
   // Last, because its advice starts a move, which needs all of the above.
   ['allMovable', allMovable],
 ] as const satisfies CheckTable<Target, DataInputs>;
@@ -127,6 +129,10 @@ export function roomKept(target: Target, context: DataInputs): Refusal | undefin
   const records = [...(context.raft.leader?.view.records ?? [])];
   const stopped = records.filter(([, record]) => 'silentFor' in record && record.silentFor > longestSilence);
   return refuseOverfull(withDeparted([target], context), context, new Set(stopped.map(([id]) => id)));
+}
+
+function copiesAgree(target: Target, context: DataInputs): Refusal | undefined {
+  return refuseDiffering(target.id, groupsToMove(target, context), context);
 }
 
 /** One request moves all of a member's groups, so each must be of a kind that moves without loss. */

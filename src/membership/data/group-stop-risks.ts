@@ -5,6 +5,7 @@ import type { PodFacts } from '../model/observation.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';
 import type { DataInputs, StopRisk } from './data-policy.ts';
 import { nounOf } from './evacuation-checks.ts';
+import { fullerCopyRisks } from './fuller-copies.ts';
 import { memoryRisks, riskTo } from './memory-risk.ts';
 import type { Holder } from './memory-risk.ts';
 
@@ -18,8 +19,9 @@ export function groupStopRisks({ name }: PodFacts, isVolatile: boolean, context:
   const known = [...(isVolatile ? directoryRisks(held, holder) : []), ...memoryRisks(held, holder)];
   const hasListed = placement.kind === 'known' && placement.reporters.includes(id);
   if (!hasListed) return [...known, ...unlistedRisks(holder, isVolatile, context)];
-  if (placement.omitsConsumers !== true || held.length === 0) return known;
-  return [...known, { message: `Pod ${name} has not listed its consumers.`, isLasting: false }];
+  const listed = [...fullerCopyRisks(held, holder, isVolatile, context), ...known];
+  if (placement.omitsConsumers !== true || held.length === 0) return listed;
+  return [...listed, { message: `Pod ${name} has not listed its consumers.`, isLasting: false }];
 }
 
 /** A member that returns empty has to copy each of its groups from the others. */

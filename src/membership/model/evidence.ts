@@ -1,5 +1,6 @@
 /** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
 import type { ReplicaProblem } from '../../api/replica-problems.ts';
+import type { ComparedCopies } from './copies.ts';
 import type { LoginSymptom } from './login-symptom.ts';
 import type { Immovable, UserCommand } from './user-command.ts';
 
@@ -112,16 +113,15 @@ export interface HeldReplicas {
   readonly isCurrent: boolean;
   /** What the node reports to be wrong. Absent if it is current, and also if its health check timed out. */
   readonly problem?: ReplicaProblem;
+  /** When its process started. Compare it only for equality. */
+  readonly startedAt?: string | undefined;
   /** Its version can evacuate a member. */
   readonly canEvacuate: boolean;
 }
 
 /** The replica groups of a store, as its responding members report them. Members are given by ID. */
 export type ReplicaPlacement =
-  | {
-      readonly kind: 'known';
-      /** The members that listed all their groups, while they were current in the store's metadata. */
-      readonly reporters: readonly string[];
+  | (ComparedCopies & {
       /** The storage of each reporter. */
       readonly capacities: ReadonlyMap<string, Readonly<Record<StorageKind, Capacity>>>;
       /** Every group that a reporter holds. */
@@ -129,7 +129,7 @@ export type ReplicaPlacement =
       readonly hidden: HiddenGroups;
       /** No group has `volatileConsumers`, because consumers were not read. */
       readonly omitsConsumers?: boolean;
-    }
+    })
   | UnknownPlacement;
 
 export type StorageKind = 'file' | 'memory';
@@ -255,6 +255,8 @@ export type ReadResult =
       readonly clusterName?: string;
       /** The Raft group includes servers of another cluster, which the other pods may not notice. */
       readonly hasForeignVoters?: true;
+      /** The node has never been in a cluster, and waits for a majority of this many voters. */
+      readonly expectedVoters?: number;
       /** The node runs, and fails the requests of its clients in the same way. */
       readonly failsClients?: true;
     };

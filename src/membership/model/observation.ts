@@ -2,6 +2,7 @@ import type { Placement } from '../../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
+import type { CopyFacts } from './copies.ts';
 import type { DataComparison, DataPlacement, Reading, RemovalEffect, ReplicaPlacement } from './evidence.ts';
 import type { FailingContainer } from './pod-problem.ts';
 import type { Settings } from './settings.ts';
@@ -49,6 +50,8 @@ export interface Facts {
   readonly placement?: DataPlacement | undefined;
   /** Read for this observation only, before `readings`, and only when a member is leaving or restarting. */
   readonly replicaPlacement?: ReplicaPlacement | undefined;
+  /** Only when a comparison was due. No action rests on it: `replicaPlacement` has one of its own. */
+  readonly copies?: CopyFacts | undefined;
   /** Absent if the store cannot compare its members' data. */
   readonly comparison?: DataComparison | undefined;
   /** The PVCs of `pvcsOfInterest` and `pvcsOfVoters`, by name. They decide what advice is given, and when data is compared. */

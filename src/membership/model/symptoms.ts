@@ -41,6 +41,8 @@ export type ProblemSymptom =
   /** `name` is what the pod calls its member. */
   | { readonly kind: 'NameMismatch'; readonly pod: string; readonly name: string }
   | { readonly kind: 'VoterRenamed'; readonly pod: string }
+  /** A new cluster cannot form below this size. */
+  | { readonly kind: 'TooFewPods'; readonly size: Size }
   | { readonly kind: 'TwoClusters' }
   | { readonly kind: 'DataDiffers' }
   | { readonly kind: 'VotersUncompared' }
@@ -161,5 +163,7 @@ export type DataSymptom =
   | { readonly kind: 'GroupNeedsUser'; readonly remedy?: string | undefined; readonly move: UserCommand | undefined }
   /** So do other groups of that member. `replicas` would stop its pod, and is undefined if it is scaled away. */
   | { readonly kind: 'MoreGroupsNeedUser'; readonly statefulSet: string; readonly replicas: number | undefined }
+  /** These pods have the short copies. */
+  | { readonly kind: 'CopiesDiffer'; readonly pods: readonly string[] }
   | { readonly kind: 'GroupsOnlyInMemory' }
   | { readonly kind: 'ConsumersOnlyInMemory'; readonly haveSingleGroups: boolean };

@@ -1,5 +1,6 @@
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { Intent } from '../model/action.ts';
+import type { CopyHistory } from '../model/copies.ts';
 import type { Explanation } from '../model/explanation.ts';
 import type { ClusterFacts } from '../model/observation.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
@@ -45,6 +46,7 @@ export interface Memory {
   readonly lastEvacuation?: { readonly member: string; readonly at: number; readonly failure?: string } | undefined;
   /** Since when each live member has had a problem with its replicas, by ID. */
   readonly replicaProblems?: ReadonlyMap<string, { readonly problem: string; readonly since: number }> | undefined;
+  readonly copies?: CopyHistory | undefined;
   /** A write of the PodDisruptionBudget has not ended yet. */
   readonly isWritingBudget?: boolean | undefined;
   /** The last write of the PodDisruptionBudget failed. */

@@ -1,6 +1,7 @@
-import { refusesWrites } from '../../api/replica-problems.ts';
+import { messagesMissing, refusesWrites } from '../../api/replica-problems.ts';
 import { replicasOf } from '../views/replicas.ts';
 import type { Context } from './context.ts';
+import { differencesIfShort } from './copy-history.ts';
 import type { Memory } from './memory.ts';
 
 /** Replicas fall behind for moments under load, and catch up after a restart. Milliseconds. */
@@ -17,7 +18,7 @@ export function replicaProblemsIn(
     if (isCurrent && reported === undefined) return [];
     // A restart of the operator does not withdraw what the status shows.
     const published = facts.cluster.status.members?.find((member) => member.id === id)?.replicaProblem;
-    const known = before?.get(id) ?? (published === undefined ? undefined : { problem: published, since: -Infinity });
+    const known = before?.get(id) ?? (published === undefined || published === messagesMissing ? undefined : { problem: published, since: -Infinity });
     // A health check that timed out neither starts nor ends a problem.
     const problem = reported ?? known?.problem;
     return problem === undefined ? [] : [[id, { problem, since: known?.since ?? now.monotonic }] as const];
@@ -26,9 +27,10 @@ export function replicaProblemsIn(
 }
 
 /** The member's problem, once it is known not to be a brief one. */
-export function lastingProblemOf(id: string, { memory, now }: Pick<Context, 'memory' | 'now'>): string | undefined {
+export function lastingProblemOf(id: string, context: Pick<Context, 'memory' | 'now' | 'raft'>): string | undefined {
+  const { memory, now } = context;
   const found = memory.replicaProblems?.get(id);
   return found && (refusesWrites(found.problem) || now.monotonic - found.since >= reportAfter)
     ? found.problem
-    : undefined;
+    : differencesIfShort(id, context) && messagesMissing;
 }

@@ -17,6 +17,7 @@ import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { presumedVoters } from './presumed-voters.ts';
 import { asSentence, listed, quotation } from './quotation.ts';
 import type { RaftState } from './raft-state.ts';
+import { tooFewPods } from './too-few-pods.ts';
 
 /** Why the cluster as a whole cannot be relied on. */
 export interface Problem {
@@ -40,6 +41,8 @@ export function leaderless(facts: Facts, settings: Settings, raft: RaftState): D
   const present = leaderlessVoters(facts, settings, raft);
   const { voters, quorum, absentVoters, notRunning, silent, sealed, removed, withoutLeader, isShown } = present;
   const unknown = { ...whyUnknown(facts, settings, raft), quorumHealthy: 'Unknown' } as const;
+  const tooFew = voters.length === 0 ? tooFewPods(facts, settings, raft) : undefined;
+  if (tooFew !== undefined) return { ...problem('NoLeader', tooFew), quorumHealthy: 'False' };
   if (voters.length === 0)
     return (unknown.reason === 'AdminUnreachable' && presumedLoss({ facts, settings, raft })) || unknown;
   // The last known voters may be outdated, so a more specific cause comes first. Credentials do not stop pods.

@@ -1,5 +1,6 @@
 import { stores } from '../../api/stores.ts';
 import type { StoreCapabilities, StoreType } from '../../api/stores.ts';
+import type { CopyComparison } from '../../membership/model/copies.ts';
 import type {
   DataComparison,
   DataPlacement,
@@ -37,8 +38,11 @@ export interface StoreDriver {
   /**
    * Reads the replica groups from all pods. A pod that fails or exceeds its `timeout` is left out of the reporters. Never
    * throws. Applies only if `traits.data` is `replicas`. Consumers can far outnumber groups, and only a restart needs them.
+   * It includes `compareCopies`, which without `sleep` may take a lag for a difference.
    */
-  readonly readReplicas?: (nodes: readonly AdminNode[], withConsumers?: boolean) => Promise<ReplicaPlacement>;
+  readonly readReplicas?: (nodes: readonly AdminNode[], withConsumers?: boolean, sleep?: Sleep) => Promise<ReplicaPlacement>;
+  /** Compares the copies of each replica group on these pods. Sleeps for up to 2 s while any seem to differ. Never throws. */
+  readonly compareCopies?: (nodes: readonly AdminNode[], sleep: Sleep) => Promise<CopyComparison>;
   /**
    * Requests that the store move every replica off `memberId`, which stays a member. Sent once, like `remove`. Only
    * `readReplicas` shows when it is complete. Never throws.
@@ -81,13 +85,15 @@ export interface StoreDriver {
   readonly login?: LoginApi;
 }
 
+/** Waits for this many milliseconds. Rejects when the read is cancelled. */
+export type Sleep = (delay: number) => Promise<void>;
+
 export interface RecheckRequest {
   readonly leader: AdminNode;
   readonly followers: readonly AdminNode[];
   /** The `clusterDigest` of the last full poll. */
   readonly digest: string;
-  /** Waits for this many milliseconds. Rejects when the recheck times out. */
-  readonly sleep: (delay: number) => Promise<void>;
+  readonly sleep: Sleep;
 }
 
 export type DataMatch = { readonly kind: 'same' | 'different' } | Extract<DataComparison, { kind: 'failed' }>;

@@ -4,7 +4,7 @@ import { retention } from '../common/retention.ts';
 import { evacuate, mayRemove, remove } from './changes.ts';
 import { OfflineStreams } from './offline.ts';
 import { read } from './read.ts';
-import { readReplicas } from './replicas.ts';
+import { compareCopies, readReplicas } from './replicas.ts';
 
 /** Supports the meta group of NATS JetStream. Reads use the monitor port, and changes the client port. */
 export function createNatsDriver(): StoreDriver {
@@ -24,13 +24,15 @@ export function createNatsDriver(): StoreDriver {
       rejoinDelay: 300_000,
     },
     read: (node) => retention.during((keep) => read({ ...node, keep }, offline)),
-    readReplicas: (nodes, withConsumers) =>
+    readReplicas: (nodes, withConsumers, sleep) =>
       retention.forPlacement((keep) =>
         readReplicas(
           nodes.map((node) => ({ ...node, keep })),
           withConsumers,
+          sleep,
         ),
       ),
+    compareCopies: (nodes, sleep) => retention.forPlacement((keep) => compareCopies(nodes.map((node) => ({ ...node, keep })), sleep)),
     mayRemove,
     remove,
     evacuate,

@@ -90,7 +90,7 @@ function notClustered(state: string, chartValue: string): ReadResult {
 function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, hasOffline: boolean): ReadResult {
   const ids = memberIdsOf(meta);
   if (ids === undefined)
-    return failed('leaderless', `the meta group is still forming, and expects ${meta.size} servers`);
+    return { ...failed('leaderless', `the meta group is still forming, and expects ${meta.size} servers`), expectedVoters: meta.size };
   if (meta.quorum_needed !== Math.floor(meta.size / 2) + 1) {
     const quorum = `The quorum of the meta group is ${meta.quorum_needed} of ${meta.size}`;
     return failed('unsupported', `${quorum}, as it is during a rescue. Complete the rescue first`);
@@ -127,7 +127,8 @@ function heldReplicas({ server, usage, health }: Responses, hasOffline: boolean)
   const isCurrent = health === 200 && !usage.disabled;
   const isBehind = !isCurrent && health !== undefined;
   const problem = isFull ? 'StorageFull' : hasOffline ? 'StreamOffline' : isBehind ? 'NotCurrent' : undefined;
-  return { count: usage.streams, isCurrent, canEvacuate: canEvacuate(server), ...(problem && { problem }) };
+  const { start: startedAt } = server;
+  return { count: usage.streams, isCurrent, startedAt, canEvacuate: canEvacuate(server), ...(problem && { problem }) };
 }
 
 const roles: Readonly<Record<MetaGroup['state'], RaftRole>> = {

@@ -1,7 +1,9 @@
+import type { CopyComparison, CopyDifference } from '../../membership/model/copies.ts';
 import type { ReplicaGroup, ReplicaPlacement } from '../../membership/model/evidence.ts';
-import type { AdminNode } from '../common/driver.ts';
+import type { AdminNode, Sleep } from '../common/driver.ts';
 import { isOverLimit } from '../common/errors.ts';
 import { describeFailure } from './client.ts';
+import { findDifferences } from './copies.ts';
 import { groupsOf } from './groups.ts';
 import { findHidden } from './hidden.ts';
 import { listStreams } from './listing.ts';
@@ -14,7 +16,7 @@ import { capacitiesOf } from './room.ts';
  * Reads what each server holds, and then lists the streams of each account. In that order, a stream that is created in
  * between is not missed, and one that is deleted still counts as held. Never throws.
  */
-export async function readReplicas(nodes: readonly AdminNode[], withConsumers = false): Promise<ReplicaPlacement> {
+export async function readReplicas(nodes: readonly AdminNode[], withConsumers = false, sleep: Sleep = async () => {}): Promise<ReplicaPlacement> {
   const read = (node: AdminNode) => readReport(node, withConsumers);
   const reading = nodes.map(read);
   const settling = Promise.allSettled(reading);
@@ -37,7 +39,7 @@ export async function readReplicas(nodes: readonly AdminNode[], withConsumers = 
   const reports = all.filter((report) => follows(report, leader));
   const groups = groupsOf(reports);
   if ('kind' in groups) return groups;
-  const hidden = await findHidden({ leader, reports, groups, listings });
+  const [hidden, differences] = await Promise.all([findHidden({ leader, reports, groups, listings }), findDifferences(reports, sleep)]);
   const capacities = new Map(reports.map((report) => [report.meta.id, capacitiesOf(report)]));
   const placement = {
     kind: 'known',
@@ -45,6 +47,7 @@ export async function readReplicas(nodes: readonly AdminNode[], withConsumers = 
     capacities,
     groups,
     hidden,
+    ...ifAny(differences),
     ...(!withConsumers && { omitsConsumers: true }),
   } as const;
   if (hidden.kind === 'unknown' || hidden.names.length === 0 || reports.length === leader.members.length)
@@ -56,6 +59,19 @@ export async function readReplicas(nodes: readonly AdminNode[], withConsumers = 
   );
   const names = [...new Set(hidden.names).difference(new Set(created.map(({ name }) => name)))];
   return { ...placement, groups: [...groups, ...created], hidden: { kind: 'known', names } };
+}
+
+/** Needs no login and no leader. A comparison that leaves a pod out could miss the short copy, so it is unknown. */
+export async function compareCopies(nodes: readonly AdminNode[], sleep: Sleep): Promise<CopyComparison> {
+  const results = await Promise.allSettled(nodes.map((node) => readReport(node, false)));
+  const failure = results.find((result) => result.status === 'rejected');
+  if (failure) return { kind: 'unknown', cause: describeFailure(failure.reason) };
+  const reports = reportsIn(results);
+  return { kind: 'known', reporters: reports.map(({ meta }) => meta.id), ...ifAny(await findDifferences(reports, sleep)) };
+}
+
+function ifAny(differences: readonly CopyDifference[]): { readonly differences?: readonly CopyDifference[] } {
+  return differences.length > 0 ? { differences } : {};
 }
 
 /** From a second `reading` of the reporters, because a stream that was created after their first report only seems hidden. */

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { atMost, longList } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { InvalidResponse, StatusError } from '../common/errors.ts';
+import { stateSchema } from './copy-rules.ts';
 import {
   decodeMetaGroup,
   get,
@@ -88,7 +89,7 @@ const streamSchema = z.object({
       placement: atMost(16, z.looseObject({ tags: atMost(64, z.array(z.string())).default([]) })).prefault({}),
     }),
   ),
-  state: z.object({ bytes: z.number() }),
+  state: stateSchema.extend({ bytes: z.number() }),
   consumer_detail: longList(maxListed, consumerSchema).default([]),
 });
 export type Stream = z.output<typeof streamSchema>;

@@ -45,6 +45,7 @@ export const dataCommands = {
     ({ namespace, statefulSet }, { raft, store }) => raft`status ${store(statefulSet)} -n ${namespace} -o wide`,
   ),
   MoveReplicas: stored('Changes', named('namespace'), () => undefined),
+  RepairCopies: stored('Changes', named('pods'), () => undefined),
   ConfigureStore: stored('Changes', named('namespace'), () => undefined),
   UpgradeStore: stored('Changes', named('namespace'), () => undefined),
 } as const;

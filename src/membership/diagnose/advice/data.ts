@@ -4,6 +4,7 @@ import type { Step } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import { limits } from '../../../api/limits.ts';
 import { withPaths } from '../../../api/links.ts';
+import { copiesRunbook } from '../../../api/replica-problems.ts';
 import { upgradePath } from '../../../api/stores.ts';
 import { someOf } from '../../../api/text.ts';
 import type { DataInputs } from '../../data/data-policy.ts';
@@ -95,6 +96,8 @@ export const dataAdvice: AdviceTable<DataSymptom> = {
         : ({ kind: 'ListMovesForScaleDown', ...names, replicas } as const);
     return text`${step(list, { lead: 'For all the commands, run', isSequel: true })}`;
   },
+  CopiesDiffer: ({ pods }) =>
+    text`${step({ kind: 'RepairCopies', pods: [...pods] }, { lead: `Repair the copy on ${someOf(pods)} first (${copiesRunbook})` })}`,
   GroupsOnlyInMemory: (_, cluster) => inWords('ConfigureStore', cluster, 'Raise their replicas to 3 first'),
   ConsumersOnlyInMemory: ({ haveSingleGroups }, cluster) => {
     const groups = haveSingleGroups ? `, and those of their ${nounOf(cluster.context)}s,` : '';

@@ -1,3 +1,4 @@
+import { diagnosed } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import type { Wording } from '../../../api/advice/step.ts';
@@ -19,6 +20,11 @@ export const problemAdvice: AdviceTable<ProblemSymptom> = {
     described('EditMemberSets', { lead: namingAdvice(pod, name), tail: '' })(undefined, cluster),
   VoterRenamed: ({ pod }) =>
     text`${step({ kind: 'RevertTemplate', statefulSet: setNameOf(pod) }, { condition: 'If a new pod template renamed it', lead: 'revert that' })}`,
+  TooFewPods: ({ size }, { context: { settings } }) =>
+    text`${diagnosed('TooFewPods', [size.statefulSet])}${step(
+      { kind: 'ScaleStatefulSet', namespace: settings.namespace, ...size },
+      { lead: 'Turn clustering off, or run', tail: ' and set the same replicas in your chart.' },
+    )}`,
   TwoClusters: described('CompareData', {
     lead: `Find out which cluster has your data before you stop the pods of the other (${runbook})`,
     tail: '. No member is removed until then.',

@@ -60,7 +60,7 @@ function unsupportedRemovals({ context }: Results, { status }: Reported): string
 }
 
 function replicaProblems({ context, assessments }: Results): string | undefined {
-  if (!context.memory.replicaProblems) return undefined;
+  if (!context.memory.replicaProblems && !context.memory.copies?.differences.length) return undefined;
   return describeReplicaProblems(
     assessments.map(({ target: { id, name } }) => ({ id, name, replicaProblem: lastingProblemOf(id, context) })),
   );

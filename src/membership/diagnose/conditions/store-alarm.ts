@@ -1,6 +1,6 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
-import { describeReplicaProblems, refusesWrites } from '../../../api/replica-problems.ts';
+import { describeReplicaProblems, mayBeUnavailable, refusesWrites } from '../../../api/replica-problems.ts';
 import { nameOf, podOfMember } from '../../model/identity.ts';
 import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
@@ -44,7 +44,7 @@ function unavailableReplicas(context: Context): string | undefined {
   if (!memory.replicaProblems) return undefined;
   const affected = raft.configuration
     .map(({ id, name }) => ({ id, name, replicaProblem: lastingProblemOf(id, context) }))
-    .filter(({ replicaProblem }) => replicaProblem !== undefined);
+    .filter(({ replicaProblem }) => mayBeUnavailable(replicaProblem));
   const isRefusing = affected.length >= leaderlessGroup || affected.some((each) => refusesWrites(each.replicaProblem));
   return isRefusing ? describeReplicaProblems(affected) : undefined;
 }

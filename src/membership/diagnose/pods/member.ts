@@ -9,8 +9,10 @@ import { isExpectedBack } from '../../assess/member-liveness.ts';
 import { rejoiningOf, templateSymptom, unknownStartup } from '../../assess/rejoining.ts';
 import { isCrashLooping } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
+import { differencesIfShort } from '../../state/copy-history.ts';
 import type { Target } from '../../state/target.ts';
 import { crashLogAdvice, sidecarAdvice } from './not-running.ts';
+import { shortCopyAdvice } from './short-copy.ts';
 import { stopVerdict } from './stop-verdict.ts';
 import { promotionAdvice, rejoinAdvice, templateAdvice } from './rejoin.ts';
 import { catchUpAdvice, damagedData, otherCauseAdvice, repairAdvice, replaceStep, revertAdvice } from './repair.ts';
@@ -28,6 +30,8 @@ export function memberAdvice(
     return lostDiskAdvice(target, cluster);
   const leftOver = live ? undefined : leftOverAdvice(target, context);
   if (leftOver !== undefined || !podOrdinal || !isExpectedBack(target, context)) return leftOver;
+  const differences = differencesIfShort(id, context);
+  if (differences) return shortCopyAdvice(id, differences, context);
   if (live) {
     const own = suffrage === 'Voter' ? catchUpAdvice(id, pod, context) : promotionAdvice(id, podOrdinal, context);
     return own ?? sidecarAdvice(pod, context);
