@@ -6,7 +6,7 @@ export type ReplicaProblem = 'NotCurrent' | 'StorageFull' | 'StreamOffline';
 /** The value for a member that lacks messages of another's copy. Its streams are available. */
 export const messagesMissing = 'MessagesMissing';
 
-export const copiesRunbook = 'docs/runbooks/copies-differ.md';
+export const copiesRunbook = 'docs/runbooks/replicas-behind.md#copies-differ';
 
 interface Member {
   readonly id: string;

@@ -88,7 +88,7 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
   ),
   raftcluster_members_behind: gauge(
     cluster,
-    'NATS only. Live members that have not been current in their streams for 30 s. Absent if none.',
+    'NATS only. Live members that have not been current in their streams, or have lacked messages, for 30 s. Absent if none.',
   ),
   raftcluster_writes_refused: gauge(
     cluster,

@@ -22,6 +22,7 @@ import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-clus
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { reportText } from '../report/text.ts';
 import { reportFromPods } from '../report/from-pods.ts';
+import { withOfflineStreams } from '../report/offline-streams.ts';
 import { operationOf } from '../report/operation.ts';
 import { previewOf } from '../report/preview.ts';
 import type { Report } from '../report/report.ts';
@@ -64,7 +65,7 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   session.terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags, scaling });
   const { members, ...managed } = await managedBy(session, [...inspection.snapshot.sets.keys()]);
-  const queried = reportFromPods(inspection, ['status'], members);
+  const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
   const found = await withNetwork(session, queried, inspection.snapshot);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(

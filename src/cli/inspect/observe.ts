@@ -26,6 +26,7 @@ import { profiles } from '../discover/stores.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { withLastingCopies, withoutCopies } from './lasting-copies.ts';
 import { createTunnelMessaging } from './messaging.ts';
 import { createTunnelClient } from './tunnels.ts';
 import type { Tunnels } from './tunnels.ts';
@@ -66,7 +67,8 @@ export async function observe(query: Query): Promise<Observed> {
   const tooLarge = exceededReplicaLimit(settings, (name) => snapshot.sets.get(name));
   if (tooLarge) throw new CommandError(tooLarge.invalid);
   const http = createTunnelClient(query.tunnels, tlsOf(query));
-  const access = adminAccess(query, http, withSignsOfLife(drivers[spec.store.type], snapshot, settings));
+  const driver = (query.status ? withoutCopies : withLastingCopies)(drivers[spec.store.type]);
+  const access = adminAccess(query, http, withSignsOfLife(driver, snapshot, settings));
   const cluster = clusterOf(
     snapshot.namespace,
     scaling

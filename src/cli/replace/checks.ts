@@ -5,6 +5,7 @@ import { text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { labelOf, someOf } from '../../api/text.ts';
+import { hasShortCopy } from '../../membership/data/fuller-copies.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import type { StopRisk } from '../../membership/data/data-policy.ts';
 import type { CheckTable } from '../../membership/model/check.ts';
@@ -90,7 +91,9 @@ function nothingElseChanges({ operator, members, isLive }: Subject, rolling: Rol
     return unsafe(
       operator.stall ?? `The operator is changing the members of RaftCluster ${operator.name}. Wait for that.`,
     );
-  const set = isLive ? setInRollout(rolling) : undefined;
+  // A rollout is held until the short copy is replaced.
+  const set =
+    isLive && !members.some(({ id }) => hasShortCopy(id, rolling.context)) ? setInRollout(rolling) : undefined;
   if (!set) return undefined;
   const status = step(
     { kind: 'FollowRollout', namespace: rolling.context.settings.namespace, statefulSet: set.name },

@@ -8,17 +8,15 @@ import type * as k8s from '../../kube/models.ts';
 import { nodes, pods } from '../../kube/resource.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
-import type { Member, ReplicaPlacement } from '../../membership/model/evidence.ts';
+import type { Member } from '../../membership/model/evidence.ts';
 import { podOfMember } from '../../membership/model/identity.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { drivers } from '../../stores/drivers.ts';
 import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
 import type { Workload } from '../discover/workloads.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { withNodes } from '../inspect/observe.ts';
-import { Tunnels } from '../inspect/tunnels.ts';
+import { readPlacement } from '../inspect/placement.ts';
 import { CommandError } from '../io/outcome.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
@@ -63,7 +61,7 @@ export async function readSubject(session: Session, inspection: Inspection, name
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
     raftClustersNear(api, namespace, sets),
     readOperator(api, snapshot),
-    readPlacement(session, inspection),
+    readPlacement(session, inspection, true),
   ]);
   const object = listed.find(({ metadata }) => metadata.uid === pod.uid);
   if (!object) throw new CommandError(`Pod ${name} was deleted during the preview. Run it again.`);
@@ -127,23 +125,5 @@ async function readNodeDown(api: Api, name: string | undefined): Promise<boolean
   } catch (error) {
     if (error instanceof Forbidden) return false;
     throw error;
-  }
-}
-
-/** With consumers, and with the groups that only stopped members hold. */
-async function readPlacement(
-  { forward, clock }: Session,
-  inspection: Inspection,
-): Promise<ReplicaPlacement | undefined> {
-  const { access, context, snapshot, discovered } = inspection;
-  const { readReplicas } = drivers[access.spec.store.type];
-  if (!readReplicas) return undefined;
-  const responding = context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
-  const tunnels = new Tunnels(forward);
-  try {
-    await tunnels.prepare(responding, discovered.port);
-    return await withNodes({ ...access, tunnels, clock }, responding, async (found) => readReplicas(found, true));
-  } finally {
-    tunnels.close();
   }
 }

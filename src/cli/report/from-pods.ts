@@ -20,6 +20,7 @@ import { viaStatefulSets } from '../io/steps.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { accessFindings } from './access-advice.ts';
 import { certificateFindings } from './certificates.ts';
+import { copyFindings, copyProblemOf } from './copies.ts';
 import { found, inNameOrder, merged, orNoStep, withoutLooks, withVia } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
 import { byName, dataRisks, memberReport, outdatedFindings, withoutResponders } from './members.ts';
@@ -51,7 +52,10 @@ export function reportFromPods(
   const elsewhere = runningElsewhere(inspection, stored);
   const members = (status.members ?? [])
     // One query cannot tell how long a problem has lasted.
-    .map((row) => ({ ...row, replicaProblem: replicasOf(row.id, context.raft)?.problem }))
+    .map((row) => ({
+      ...row,
+      replicaProblem: replicasOf(row.id, context.raft)?.problem ?? copyProblemOf(row.id, context),
+    }))
     .map((row) =>
       memberReport(row, status, snapshot, elsewhere.has(row.id) ? 'elsewhere' : responseOf(row, inspection, down)),
     )
@@ -83,6 +87,7 @@ export function reportFromPods(
     ...(!isStateSaid && (hasView || ofPods.length + failures.causes.length === 0) ? stateCause(cluster) : []),
     ...ofPods,
     ...ofMembers,
+    ...copyFindings(context),
     ...failures.look,
     ...configurationProblem(inspection),
     ...startFindings(inspection),

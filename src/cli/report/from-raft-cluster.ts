@@ -20,6 +20,7 @@ import { found, inNameOrder, isEmpty, merged, withoutNeedlessLabel, withVia } fr
 import type { ReportFinding } from './findings.ts';
 import { byName, memberReport, outdatedFindings, responds, withoutResponders } from './members.ts';
 import type { MemberReport, Response } from './members.ts';
+import { offlineStreamsHint } from './offline-streams.ts';
 import { operationOf } from './operation.ts';
 import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
@@ -80,6 +81,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...stored.filter(({ source }) => source === 'Remark'),
     ...certificateFindings(status, causes),
     ...outsiderRemarks(outsiders),
+    ...offlineStreamsHint({ namespace, spec }, members, down),
     ...toleranceGain(conclusion),
     ...outdatedFindings(snapshot).map((finding) => withVia(finding, viaRaftCluster(storeArgumentsOf(spec)))),
   ];

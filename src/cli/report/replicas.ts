@@ -6,7 +6,7 @@ import type { Message, MessagePart } from '../../api/advice/message.ts';
 import { hasCommand } from '../../api/advice/ranking.ts';
 import { step } from '../../api/advice/step.ts';
 import { fromParts, partsOf, sentences, text } from '../../api/advice/text.ts';
-import { describeReplicaProblems } from '../../api/replica-problems.ts';
+import { describeUnavailable, mayBeUnavailable } from '../../api/replica-problems.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
@@ -40,8 +40,8 @@ export function groupsHeldBy(members: readonly MemberReport[], { facts }: Contex
 
 /** The live members whose streams may be down. */
 export function streamFindings(members: readonly MemberReport[], source: 'Pod' | 'Data'): readonly Finding[] {
-  const message = describeReplicaProblems(members);
-  const names = members.flatMap(({ name, replicaProblem }) => (replicaProblem === undefined ? [] : name));
+  const message = describeUnavailable(members);
+  const names = members.flatMap(({ name, replicaProblem }) => (mayBeUnavailable(replicaProblem) ? name : []));
   return message === undefined ? [] : [found(source, 'StreamsUnhealthy', message, ...names)];
 }
 

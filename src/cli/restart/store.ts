@@ -92,7 +92,8 @@ export class Store {
     const { readReplicas } = drivers[this.#inspection.access.spec.store.type];
     if (!readReplicas) return undefined;
     const responding = cluster.context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
-    const read = async (nodes: readonly AdminNode[]) => readReplicas(nodes.map(withoutClientPort), true);
+    const read = async (nodes: readonly AdminNode[]) =>
+      readReplicas(nodes.map(withoutClientPort), true, (delay) => this.#session.clock.sleep(delay));
     return this.#connected(snapshot, responding, async (query) => withNodes(query, responding, read));
   }
 

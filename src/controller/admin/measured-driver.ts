@@ -24,7 +24,8 @@ export function measuredDriver(store: string, driver: StoreDriver, clock: Clock,
     const result = await timed(operation, run);
     return wasShort() ? { ...result, wasShortOfCpu: true } : result;
   };
-  const { recheck, transferLeadership, changeLearner, readPlacement, readReplicas, compareCopies, evacuate, login } = driver;
+  const { recheck, transferLeadership, changeLearner, readPlacement, readReplicas, compareCopies, evacuate, login } =
+    driver;
   return {
     ...driver,
     read: (...request) => marked('read', () => driver.read(...request)),

@@ -108,7 +108,8 @@ export class Observer {
     );
     const polledAt = this.#clock.now().monotonic;
     const history = await this.#data.readHistory(cluster, access, first, signal, true);
-    const copies = access.driver.compareCopies && (await readCopies(request, first, this.#poller.podsToQuery(cluster), this.#clock));
+    const copies =
+      access.driver.compareCopies && (await readCopies(request, first, this.#poller.podsToQuery(cluster), this.#clock));
     const isStale =
       (history.comparison ?? copies) !== undefined &&
       this.#clock.now().monotonic - polledAt > longestComparison * access.latencyFactor;

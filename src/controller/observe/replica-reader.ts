@@ -86,7 +86,9 @@ export class ReplicaReader {
       const node = access.readNode(pod, signal);
       return { ...node, timeout: Math.min(node.timeout, requestTimeout) };
     });
-    const placement = await readReplicas(nodes, this.#needsOf(cluster, []).restart, (delay) => this.#clock.sleep(delay, signal));
+    const placement = await readReplicas(nodes, this.#needsOf(cluster, []).restart, (delay) =>
+      this.#clock.sleep(delay, signal),
+    );
     timer.cancel();
     if (!deadline.signal.aborted) return placement;
     return { kind: 'unknown', cause: `the members did not report their replicas within ${timeout / 1000} s` };

@@ -70,7 +70,9 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   removal_blocked: unlessSuspended((status) => whileTrue(status, 'RemovalBlocked')),
   stalled: unlessSuspended((status) => whileTrue(status, 'Stalled')),
   members_behind: unlessSuspended(({ members = [] }) => {
-    const { length } = members.filter(({ replicaProblem }) => replicaProblem === 'NotCurrent' || replicaProblem === messagesMissing);
+    const { length } = members.filter(
+      ({ replicaProblem }) => replicaProblem === 'NotCurrent' || replicaProblem === messagesMissing,
+    );
     return length > 0 ? [length] : [];
   }),
   writes_refused: unlessSuspended(writesRefused),

@@ -92,7 +92,9 @@ function unsettledIn(
   const impaired = [...(memory.replicaProblems?.keys() ?? [])];
   const differing = memory.copies?.differences.some(({ isLasting }) => !isLasting) === true && 'copies';
   const problems = [state.problem?.reason, state.disagreement?.reason];
-  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired, differing].filter(Boolean);
+  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired, differing].filter(
+    Boolean,
+  );
   if (wrong.length === 0) return undefined;
   const what = wrong.join(', ');
   return memory.unsettled?.what === what ? memory.unsettled : { what, since: now.monotonic };

@@ -10,6 +10,7 @@ import type { CopyDifference } from '../model/copies.ts';
 import type { ReplicaGroup } from '../model/evidence.ts';
 import { symptom } from '../model/explanation.ts';
 import { nameOf, podOfMember } from '../model/identity.ts';
+import { certainAmong } from '../state/copy-history.ts';
 import { replicasOf } from '../views/replicas.ts';
 import type { DataInputs, StopRisk } from './data-policy.ts';
 import { riskTo } from './memory-risk.ts';
@@ -39,7 +40,7 @@ export function fullerCopyRisks(
 /** A new replica is copied from the group's leader, which may have the short copy. So no replica of such a group moves. */
 export function refuseDiffering(id: string, groups: readonly ReplicaGroup[], context: DataInputs): Refusal | undefined {
   const differences = differencesIn(groups, context);
-  const certain = differences.filter(({ doubt }) => doubt === undefined);
+  const certain = certainAmong(differences);
   if (certain.length > 0) {
     const pods = podsOf(shortIn(certain), context);
     const state = text`Cannot move ${evidence('the store', namesOf(certain))}: ${someOf(pods)} lacks messages that other copies have.`;
@@ -51,6 +52,10 @@ export function refuseDiffering(id: string, groups: readonly ReplicaGroup[], con
       ? `Waiting for it to delete the messages of ${namesOf(surplus)} that the other copies no longer have.`
       : whyUncompared(groups, differences, context);
   return wait === undefined ? undefined : refuse('Waiting', 'DataAtRisk', wait);
+}
+
+export function hasShortCopy(id: string, { facts: { replicaPlacement: placement } }: DataInputs): boolean {
+  return placement?.kind === 'known' && shortIn(certainAmong(placement.differences)).includes(id);
 }
 
 /** The pods of these members. A member without one keeps its name. */

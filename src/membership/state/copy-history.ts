@@ -36,7 +36,10 @@ function pauseAfter({ failures, differences }: CopyHistory): number {
   return differences.every(({ isLasting }) => isLasting) ? reportAfter : shortestPause;
 }
 
-export function copyHistoryIn({ facts, now }: Pick<Context, 'facts' | 'now'>, { copies: last }: Memory): Memory['copies'] {
+export function copyHistoryIn(
+  { facts, now }: Pick<Context, 'facts' | 'now'>,
+  { copies: last }: Memory,
+): Memory['copies'] {
   if (!facts.copies) return last;
   const { processes, comparison } = facts.copies;
   const at = now.monotonic;
@@ -47,7 +50,9 @@ export function copyHistoryIn({ facts, now }: Pick<Context, 'facts' | 'now'>, { 
   const isPublished = (id: string) =>
     facts.cluster.status.members?.some((each) => each.id === id && each.replicaProblem === messagesMissing) === true;
   const differences = certainAmong(comparison.differences).map((difference) => {
-    const known = before.find(({ group, short }) => group === difference.group && short.join() === difference.short.join());
+    const known = before.find(
+      ({ group, short }) => group === difference.group && short.join() === difference.short.join(),
+    );
     const since = known?.since ?? (!last && difference.short.some(isPublished) ? -Infinity : at);
     return { ...difference, since, isLasting: at - since >= reportAfter };
   });

@@ -18,7 +18,9 @@ export function replicaProblemsIn(
     if (isCurrent && reported === undefined) return [];
     // A restart of the operator does not withdraw what the status shows.
     const published = facts.cluster.status.members?.find((member) => member.id === id)?.replicaProblem;
-    const known = before?.get(id) ?? (published === undefined || published === messagesMissing ? undefined : { problem: published, since: -Infinity });
+    const known =
+      before?.get(id) ??
+      (published === undefined || published === messagesMissing ? undefined : { problem: published, since: -Infinity });
     // A health check that timed out neither starts nor ends a problem.
     const problem = reported ?? known?.problem;
     return problem === undefined ? [] : [[id, { problem, since: known?.since ?? now.monotonic }] as const];

@@ -40,7 +40,11 @@ export interface StoreDriver {
    * throws. Applies only if `traits.data` is `replicas`. Consumers can far outnumber groups, and only a restart needs them.
    * It includes `compareCopies`, which without `sleep` may take a lag for a difference.
    */
-  readonly readReplicas?: (nodes: readonly AdminNode[], withConsumers?: boolean, sleep?: Sleep) => Promise<ReplicaPlacement>;
+  readonly readReplicas?: (
+    nodes: readonly AdminNode[],
+    withConsumers?: boolean,
+    sleep?: Sleep,
+  ) => Promise<ReplicaPlacement>;
   /** Compares the copies of each replica group on these pods. Sleeps for up to 2 s while any seem to differ. Never throws. */
   readonly compareCopies?: (nodes: readonly AdminNode[], sleep: Sleep) => Promise<CopyComparison>;
   /**

@@ -53,10 +53,9 @@ export async function findDifferences(reports: readonly Report[], sleep: Sleep):
   const catchingUp = open.filter((each) => !haveMet(each) && mayYetMeet(each));
   const settled = new Set(confirmed.map(({ copies }) => copies));
   const unconfirmed = [...unread, ...catchingUp].filter(({ copies }) => !settled.has(copies));
-  return [
-    ...differencesOf(confirmed, doubtOf),
-    ...differencesOf(unconfirmed, () => 'unconfirmed'),
-  ].toSorted((a, b) => Number(a.group > b.group) - Number(a.group < b.group));
+  return [...differencesOf(confirmed, doubtOf), ...differencesOf(unconfirmed, () => 'unconfirmed')].toSorted(
+    (a, b) => Number(a.group > b.group) - Number(a.group < b.group),
+  );
 }
 
 function copiesByStream(reports: readonly Report[]): readonly (readonly Copy[])[] {
@@ -81,7 +80,10 @@ function suspicionsAmong(copies: readonly Copy[]): readonly Suspicion[] {
       .filter(({ stream: { state } }) => state.messages > 0)
       .map((fuller) => ({ short, fuller, copies }))
       .filter(stillLacks)
-      .filter(({ fuller: { stream } }) => !isExpiring(short.stream.state, stream.state, stream.config, short.report.server.now)),
+      .filter(
+        ({ fuller: { stream } }) =>
+          !isExpiring(short.stream.state, stream.state, stream.config, short.report.server.now),
+      ),
   );
 }
 

@@ -32,7 +32,13 @@ export function createNatsDriver(): StoreDriver {
           sleep,
         ),
       ),
-    compareCopies: (nodes, sleep) => retention.forPlacement((keep) => compareCopies(nodes.map((node) => ({ ...node, keep })), sleep)),
+    compareCopies: (nodes, sleep) =>
+      retention.forPlacement((keep) =>
+        compareCopies(
+          nodes.map((node) => ({ ...node, keep })),
+          sleep,
+        ),
+      ),
     mayRemove,
     remove,
     evacuate,

@@ -90,7 +90,10 @@ function notClustered(state: string, chartValue: string): ReadResult {
 function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, hasOffline: boolean): ReadResult {
   const ids = memberIdsOf(meta);
   if (ids === undefined)
-    return { ...failed('leaderless', `the meta group is still forming, and expects ${meta.size} servers`), expectedVoters: meta.size };
+    return {
+      ...failed('leaderless', `the meta group is still forming, and expects ${meta.size} servers`),
+      expectedVoters: meta.size,
+    };
   if (meta.quorum_needed !== Math.floor(meta.size / 2) + 1) {
     const quorum = `The quorum of the meta group is ${meta.quorum_needed} of ${meta.size}`;
     return failed('unsupported', `${quorum}, as it is during a rescue. Complete the rescue first`);

@@ -16,7 +16,11 @@ import { capacitiesOf } from './room.ts';
  * Reads what each server holds, and then lists the streams of each account. In that order, a stream that is created in
  * between is not missed, and one that is deleted still counts as held. Never throws.
  */
-export async function readReplicas(nodes: readonly AdminNode[], withConsumers = false, sleep: Sleep = async () => {}): Promise<ReplicaPlacement> {
+export async function readReplicas(
+  nodes: readonly AdminNode[],
+  withConsumers = false,
+  sleep: Sleep = async () => {},
+): Promise<ReplicaPlacement> {
   const read = (node: AdminNode) => readReport(node, withConsumers);
   const reading = nodes.map(read);
   const settling = Promise.allSettled(reading);
@@ -39,7 +43,10 @@ export async function readReplicas(nodes: readonly AdminNode[], withConsumers = 
   const reports = all.filter((report) => follows(report, leader));
   const groups = groupsOf(reports);
   if ('kind' in groups) return groups;
-  const [hidden, differences] = await Promise.all([findHidden({ leader, reports, groups, listings }), findDifferences(reports, sleep)]);
+  const [hidden, differences] = await Promise.all([
+    findHidden({ leader, reports, groups, listings }),
+    findDifferences(reports, sleep),
+  ]);
   const capacities = new Map(reports.map((report) => [report.meta.id, capacitiesOf(report)]));
   const placement = {
     kind: 'known',
@@ -67,7 +74,11 @@ export async function compareCopies(nodes: readonly AdminNode[], sleep: Sleep): 
   const failure = results.find((result) => result.status === 'rejected');
   if (failure) return { kind: 'unknown', cause: describeFailure(failure.reason) };
   const reports = reportsIn(results);
-  return { kind: 'known', reporters: reports.map(({ meta }) => meta.id), ...ifAny(await findDifferences(reports, sleep)) };
+  return {
+    kind: 'known',
+    reporters: reports.map(({ meta }) => meta.id),
+    ...ifAny(await findDifferences(reports, sleep)),
+  };
 }
 
 function ifAny(differences: readonly CopyDifference[]): { readonly differences?: readonly CopyDifference[] } {

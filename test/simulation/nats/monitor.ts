@@ -71,6 +71,7 @@ function streamDetail({ id, cluster }: NatsNode, assignment: Assignment): object
   const leader = stream?.leader((server) => cluster.isUp(server));
   const peerOf = (server: string) => ({ name: server, peer: cluster.shownId(server) });
   const status = leader === id && stream?.status ? { status: { description: stream.status } } : {};
+  const messages = stream?.copies.get(id) ?? 0;
   const isReplicated = replicas > 1 || peers.length > 1 || desired !== undefined;
   return {
     name,
@@ -83,7 +84,7 @@ function streamDetail({ id, cluster }: NatsNode, assignment: Assignment): object
       retention,
       ...(pinnedTo && { placement: { tags: exclusionsFor(pinnedTo) } }),
     },
-    state: { messages: stream?.copies.get(id) ?? 0, bytes: 100 * (stream?.copies.get(id) ?? 0) },
+    state: { messages, first_seq: Math.min(messages, 1), last_seq: messages, bytes: 100 * messages },
     cluster: {
       ...(isReplicated && { raft_group: `S-${name}` }),
       ...(leader !== undefined && peers.includes(leader) && { leader }),

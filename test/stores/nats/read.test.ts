@@ -35,7 +35,12 @@ describe.each(versions)('recorded on %s', (version) => {
     expect(view).toMatchObject({ version, clusterName: 'nats', term: 1n, lastLogTerm: 1n, confirmed: false });
     expect(view.lastLogIndex).toBe(view.commitIndex);
     expect(view.configuration).toEqual(members);
-    expect(view.replicas).toEqual({ count: expect.any(Number), isCurrent: true, canEvacuate: version === '2.15.3' });
+    expect(view.replicas).toEqual({
+      count: expect.any(Number),
+      isCurrent: true,
+      startedAt: expect.any(String),
+      canEvacuate: version === '2.15.3',
+    });
     expect(view.unsupported).toBeUndefined();
     const others = ids.filter((each) => each !== id);
     const heard = { silentFor: expect.any(Number), isPresumed: false };

@@ -21,7 +21,12 @@ export function shortCopyAdvice(
 ): Message {
   const own = all.filter(({ short }) => short.includes(id));
   const [pod = id] = podsOf([id], context);
-  const fuller = someOf(podsOf(own.flatMap((each) => each.fuller).filter((other) => other !== id), context));
+  const fuller = someOf(
+    podsOf(
+      own.flatMap((each) => each.fuller).filter((other) => other !== id),
+      context,
+    ),
+  );
   const names = own.map(({ group, messages }) =>
     withCounts ? `${group} (${messages.get(id)} of ${Math.max(...messages.values())})` : group,
   );

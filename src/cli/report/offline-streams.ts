@@ -1,0 +1,82 @@
+/** The meta group can spare a pod that a stream with one or two replicas cannot. */
+import type { Finding } from '../../api/advice/finding.ts';
+import { ranked } from '../../api/advice/ranking.ts';
+import { step } from '../../api/advice/step.ts';
+import { evidence, sentences, text } from '../../api/advice/text.ts';
+import type { RaftClusterSpec } from '../../api/raftcluster.ts';
+import { stores } from '../../api/stores.ts';
+import { counted, someOf } from '../../api/text.ts';
+import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
+import { quorumOf } from '../../membership/views/quorum.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { readPlacement } from '../inspect/placement.ts';
+import { inTermsOfFlags } from '../io/arguments.ts';
+import { storeArgumentsOf, storeWords } from '../io/repeated-flags.ts';
+import type { Session } from '../kube/session.ts';
+import { found } from './findings.ts';
+import type { MemberReport } from './members.ts';
+import { podFailures } from './pod-failure.ts';
+import type { Report } from './report.ts';
+
+/** Beyond this, a screen has no room for the cause. */
+const mostNames = 10;
+
+/** Names the streams that are offline because pods do not run. Reads nothing while all pods run. */
+export async function withOfflineStreams(session: Session, inspection: Inspection, report: Report): Promise<Report> {
+  const { context, snapshot } = inspection;
+  const failures = podFailures(snapshot, context.settings);
+  const down = report.members.filter(({ state, pod = '' }) => state === 'not live' && failures.has(pod));
+  if (down.length === 0 || !context.state.leader) return report;
+  const placement = context.facts.replicaPlacement ?? (await readPlacement(session, inspection, false));
+  const findings = placement ? offlineFindings(placement, down, report.members) : [];
+  return findings.length > 0 ? { ...report, findings: ranked([...report.findings, ...findings]) } : report;
+}
+
+function offlineFindings(
+  placement: ReplicaPlacement,
+  down: readonly MemberReport[],
+  members: readonly MemberReport[],
+): readonly Finding[] {
+  const pods = down.map(({ pod = '' }) => pod);
+  const unnamed = (cause: string) =>
+    found(
+      'Remark',
+      'StreamsOffline',
+      text`Cannot name all streams that are offline without ${someOf(pods)}: ${evidence('the store', inTermsOfFlags(cause))}.`,
+    );
+  if (placement.kind === 'unknown') return [unnamed(placement.cause)];
+  const stopped = new Set([...down, ...members.filter(({ state }) => state === 'dead')].map(({ id }) => id));
+  const leaderless = placement.groups
+    .filter((group) => group.members.filter((id) => !stopped.has(id)).length < quorumOf(group.members.length))
+    .map(({ name }) => name);
+  // A stream that no reporter holds may be served by a pod that only the plugin cannot read.
+  const silent = members.find(({ id }) => !stopped.has(id) && !placement.reporters.includes(id));
+  const hidden = silent
+    ? ({ kind: 'unknown', cause: `${silent.name} did not list its own` } as const)
+    : placement.hidden;
+  const names = [...(hidden.kind === 'known' ? hidden.names : []), ...leaderless].toSorted();
+  const more = names.length > mostNames ? ` and ${names.length - mostNames} more` : '';
+  const shown = evidence('the store', names.slice(0, mostNames).join(', '));
+  const state = text`${counted(names.length, 'stream')} offline without ${someOf(pods)}: ${shown}${more}.`;
+  return [
+    ...(names.length > 0 ? [found('Data', 'StreamsOffline', state, ...pods)] : []),
+    ...(hidden.kind === 'unknown' ? [unnamed(hidden.cause)] : []),
+  ];
+}
+
+/** The operator reads no list of streams for a pod that is expected back, so a status cannot name them. */
+export function offlineStreamsHint(
+  { namespace, spec }: { readonly namespace: string; readonly spec: RaftClusterSpec },
+  members: readonly MemberReport[],
+  down: ReadonlyMap<string, unknown>,
+): readonly Finding[] {
+  if (stores[spec.store.type].data !== 'replicas' || !members.some(({ role }) => role === 'leader')) return [];
+  const pods = members.flatMap(({ state, pod = '' }) => (state === 'not live' && down.has(pod) ? pod : []));
+  if (pods.length === 0) return [];
+  const query = step(
+    { kind: 'QueryPods', namespace, store: storeWords(storeArgumentsOf(spec)) },
+    { lead: 'To name them, run' },
+  );
+  const state = `Any streams with one or two replicas on ${someOf(pods)} are offline.`;
+  return [found('Remark', 'StreamsOffline', sentences(state, query), ...pods)];
+}
