@@ -16,6 +16,8 @@ export interface FakeNats {
   readonly members?: number;
   /** How many members have a pod. Default: all. */
   readonly running?: number;
+  /** The members that do not run have a pod, which is Pending. */
+  readonly arePending?: boolean;
   /** The ordinals of each stream's servers. All streams are in the account `APP`. */
   readonly streams?: Readonly<Record<string, readonly number[]>>;
   readonly storage?: 'memory';
@@ -24,6 +26,8 @@ export interface FakeNats {
   readonly uniqueTag?: string;
   /** The size of each stream. A server has 99 bytes of each storage. Default: 1. */
   readonly bytes?: number;
+  /** By ordinal, how many of each stream's 100 messages a server has. Default: all. */
+  readonly messages?: readonly number[];
   /** The ordinals of the servers that are not current in their streams. */
   readonly lagging?: readonly number[];
   /** The servers that share the system account over a leaf node connection to db-1. */
@@ -44,12 +48,13 @@ afterEach(() => {
 
 /** A session with the chart's StatefulSet, named `db`. `received` has the lines that were sent to the client port. */
 export async function fakeNats(nats: FakeNats = {}) {
-  const { members = 3, running = members, values = {}, cluster } = nats;
+  const { members = 3, running = members, arePending, values = {}, cluster } = nats;
   const { port, received } = await serveClientPort(nats);
   const configMaps = [{ metadata: metadataOf('nats-config'), data: chartConfig(values) }];
   const fake = await fakeCluster({
     ...chartPod(values),
-    pods: Array.from({ length: running }, (_, ordinal) => monitorPort(nats, ordinal)),
+    pods: Array.from({ length: arePending ? members : running }, (_, ordinal) => monitorPort(nats, ordinal)),
+    ...(arePending && { podStatuses: Array.from({ length: members }, (_, ordinal) => ordinal < running ? { phase: 'Running', podIP: '127.0.0.1' } : { phase: 'Pending' }) }),
     otherPorts: { [values.clientPort ?? 4222]: port },
     ...cluster,
     objects: { configmaps: configMaps, ...cluster?.objects },
@@ -92,7 +97,7 @@ function monitorPort(nats: FakeNats, own: number): Responder {
       stream_raft_group: name,
       cluster: { raft_group: name, replicas: on.map((ordinal) => ({ peer: idOf(ordinal) })) },
       config: { num_replicas: on.length, storage, max_bytes: -1, ...nats.settings },
-      state: { bytes: nats.bytes ?? 1 },
+      state: { bytes: nats.bytes ?? 1, messages: nats.messages?.[own] ?? 100, first_seq: 1, last_seq: 100 },
     }));
   const bodies: Readonly<Record<string, object>> = {
     '/varz': {

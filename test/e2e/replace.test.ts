@@ -10,6 +10,7 @@ import { isSelected } from './harness/store-versions.ts';
 import { Suite } from './harness/suite.ts';
 import * as emulated from './replace/emulated.ts';
 import * as etcd from './replace/etcd.ts';
+import { natsShortCopy } from './replace/nats-copies.ts';
 import * as nats from './replace/nats.ts';
 import * as vault from './replace/vault.ts';
 
@@ -29,6 +30,7 @@ const cases = [
   ['nats', 'the leader moves to another storage class', nats.natsLeaderMoves],
   ['nats', 'a damaged volume', nats.natsDamaged],
   ['nats', 'the only copy of a stream on a dead node', nats.natsOnlyCopyOnDeadNode],
+  ['nats', 'a short copy, and what must keep the fuller ones', natsShortCopy],
   ['vault', 'a damaged first pod', vault.vaultDamagedFirstPod],
   ['vault', 'the active node moves to another storage class', vault.vaultLeaderMoves],
   ['vault', 'a pod that is stuck Terminating', vault.vaultOnDeadNode],

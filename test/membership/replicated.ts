@@ -1,3 +1,4 @@
+import type { CopyDifference } from '../../src/membership/model/copies.ts';
 import type { HeldReplicas, HiddenGroups, ReplicaGroup } from '../../src/membership/model/evidence.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -14,6 +15,12 @@ export function stream(name: string, ordinals: readonly number[], more: Partial<
 /** A stream whose replica on arc-4 is moving to arc-2. */
 export const moving = (name: string, more: Partial<ReplicaGroup> = {}) =>
   stream(name, [0, 1, 4, 2], { replicas: 3, assigned: pods(0, 1, 2), ...more });
+
+/** The members with the ordinals in `short` have 71 messages of the group, and those in `fuller` 100. */
+export function difference(group: string, short: readonly number[], fuller: readonly number[], doubt?: CopyDifference['doubt']): CopyDifference {
+  const messages = new Map(pods(...short, ...fuller).map((id, index) => [id, index < short.length ? 71 : 100]));
+  return { group, short: pods(...short), fuller: pods(...fuller), messages, ...(doubt && { doubt }) };
+}
 
 /** The group with a command that moves it off any member. */
 export function movable(group: ReplicaGroup): ReplicaGroup {
@@ -53,6 +60,7 @@ interface Listing {
   /** Bytes that every member uses for none of the streams. */
   readonly unaccounted?: number;
   readonly omitsConsumers?: boolean;
+  readonly differences?: readonly CopyDifference[];
 }
 
 /** Makes every member that has a pod list these streams. */

@@ -90,9 +90,9 @@ function unsettledIn(
   const lagging = settings.disruptionGuard ? dataPolicyOf(context).laggingVoters(context) : [];
   // Further polls tell a lasting problem from a brief one.
   const impaired = [...(memory.replicaProblems?.keys() ?? [])];
-  const differing = memory.copies?.differences.some(({ isLasting }) => !isLasting) === true && 'copies';
+  if (memory.copies?.differences.some(({ isLasting }) => !isLasting)) impaired.push('copies');
   const problems = [state.problem?.reason, state.disagreement?.reason];
-  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired, differing].filter(
+  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired].filter(
     Boolean,
   );
   if (wrong.length === 0) return undefined;

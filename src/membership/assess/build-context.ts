@@ -64,9 +64,9 @@ export function buildContext(
     unstartedLearners: orNothing(unstartedLearnersIn(context, before)),
     evacuations: dataPolicyOf(context).evacuation?.track(context, { ...before, ...timers }),
     replicaProblems: replicaProblemsIn(context, before),
-    copies: copyHistoryIn(context, before),
     predictedRemoval: undefined,
   };
+  const { copies } = context.facts;
   const inFlight = removalProgress.kind === 'inFlight';
   return {
     ...context,
@@ -74,7 +74,7 @@ export function buildContext(
     removalProgress,
     inFlight,
     pendingRemovals,
-    memory,
+    memory: copies ? { ...memory, copies: copyHistoryIn(copies, context, before) } : memory,
   };
 }
 

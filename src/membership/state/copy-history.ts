@@ -3,7 +3,7 @@
  * down, and the lists are costly, so each process is compared once, and again only while a copy differs.
  */
 import { messagesMissing } from '../../api/replica-problems.ts';
-import type { ComparedCopies, CopyDifference, CopyHistory } from '../model/copies.ts';
+import type { ComparedCopies, CopyDifference, CopyFacts, CopyHistory } from '../model/copies.ts';
 import type { Reading } from '../model/evidence.ts';
 import type { Context } from './context.ts';
 import type { Memory } from './memory.ts';
@@ -36,12 +36,7 @@ function pauseAfter({ failures, differences }: CopyHistory): number {
   return differences.every(({ isLasting }) => isLasting) ? reportAfter : shortestPause;
 }
 
-export function copyHistoryIn(
-  { facts, now }: Pick<Context, 'facts' | 'now'>,
-  { copies: last }: Memory,
-): Memory['copies'] {
-  if (!facts.copies) return last;
-  const { processes, comparison } = facts.copies;
+export function copyHistoryIn({ processes, comparison }: CopyFacts, { facts, now }: Pick<Context, 'facts' | 'now'>, { copies: last }: Memory): CopyHistory {
   const at = now.monotonic;
   const { differences: before = [], failures = 0, processes: compared = new Set<string>() } = last ?? {};
   if (comparison.kind === 'unknown' || isUndecided(comparison))

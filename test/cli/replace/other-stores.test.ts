@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, jest, test } from '@jest/globals';
 
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
@@ -19,6 +19,7 @@ describe('NATS', () => {
     ];
     const ready = { phase: 'Running', podIP: '127.0.0.1', conditions: [{ type: 'Ready', status: 'True' }] };
     const fake = await fakeNats({ ...store, cluster: { output: 'json', volumes, podStatuses: [ready, ready, ready] } });
+    jest.spyOn(fake.session.clock, 'sleep').mockResolvedValue();
     return previewIn(fake, { replace: 'db-2', ...flags });
   }
 
@@ -29,6 +30,13 @@ describe('NATS', () => {
     const accepted = await nats(store, { acceptDataLoss: true });
     expect(accepted).toMatchObject({ verdict: 'healthy', summary: expect.stringContaining('may lose data'), losses });
     expect(accepted.commands[0]).toContain('--replace db-2 --accept-data-loss');
+  });
+
+  test('a fuller copy is kept, and the short one may be replaced', async () => {
+    const store = { streams: { A: [0, 1, 2] } };
+    const losses = [expect.stringMatching(/db-2 has messages that db-0 lacks.*APP.A\. Repair the copy on db-0/)];
+    expect(await nats({ ...store, messages: [71, 100, 100] })).toMatchObject({ verdict: 'findings', losses, commands: [] });
+    expect(await nats({ ...store, messages: [100, 100, 71] })).toMatchObject({ summary: 'Replacing db-2 is safe now.' });
   });
 
   test('no flag accepts a replica that is only behind', async () => {

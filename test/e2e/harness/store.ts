@@ -173,7 +173,7 @@ export class Store {
   }
 
   /** Kills the pod's process, and keeps it down until `until` resolves. Resolves when it runs again. */
-  protected async downUntil(pod: string, until: () => Promise<unknown>): Promise<void> {
+  async downUntil(pod: string, until: () => Promise<unknown>): Promise<void> {
     const { agent } = this.#suite.bed;
     await agent.killAndStayDown(this.pod(pod));
     try {

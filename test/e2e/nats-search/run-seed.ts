@@ -11,6 +11,7 @@ import type { Scene } from '../harness/scene.ts';
 import { Admin } from '../restart/admin.ts';
 import { commonTag, storageLimit } from './draw-streams.ts';
 import type { StreamConfig } from './draw-streams.ts';
+import { alarmsInPlugin, alarmsInStatus } from './false-alarms.ts';
 import { operations } from './operations.ts';
 import type { Run } from './operations.ts';
 import type { Plan } from './plan.ts';
@@ -43,11 +44,15 @@ export async function runSeed(scene: Scene, plan: Plan, plugin: string, observer
   const moved: StreamConfig[] = [];
   const unfinished: string[] = [];
   try {
-    for (const operation of plan.operations) moved.push(...(await perform(operation, run)));
+    for (const operation of plan.operations) {
+      moved.push(...(await perform(operation, run)));
+      unfinished.push(...(await alarmsInPlugin(run)));
+    }
   } catch (error) {
     unfinished.push(String(error));
   }
   const result = await workload.finish();
+  unfinished.push(...alarmsInStatus(run));
   observer.readBack(result);
   for (const problem of [...unfinished, ...result.problems]) log(`FAILED: ${problem}`);
   expect([...unfinished, ...result.problems]).toEqual([]);

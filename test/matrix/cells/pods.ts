@@ -42,7 +42,7 @@ function crashed(share: Share): Scenario {
 }
 
 /** The pods are lost, and no node has room for their replacements. */
-function pending(share: Share): Scenario {
+export function pending(share: Share): Scenario {
   const setUnschedulable = (subject: Subject, on: boolean) => {
     for (const pod of subject.pods(ORDINALS[share])) subject.agent.unschedulable(subject.keyOf(pod), on);
   };

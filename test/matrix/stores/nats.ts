@@ -1,4 +1,5 @@
 import type { Manifest } from '../../testbed/kube-object.ts';
+import { SMALL_BLOCKS } from '../../testbed/nats-blocks.ts';
 import { NatsClient } from '../../testbed/nats-client.ts';
 import { NATS_IMAGE, NATS_TLS } from '../../testbed/nats-cluster.ts';
 import { NatsNode } from '../../testbed/nats-node.ts';
@@ -13,6 +14,16 @@ export const OLD_NATS = { version: '2.11', image: `${NATS_IMAGE}:2.11` } as cons
 
 /** Bytes. The first fills the storage quickly, and the last leaves no room for the client's messages. */
 const MESSAGE_SIZES = [2 ** 17, 2 ** 12, 2 ** 7, 1];
+
+interface StreamInfo {
+  readonly name: string;
+  readonly cluster: { readonly leader?: string };
+  readonly state: { readonly messages: number };
+}
+
+interface Holdings {
+  readonly account_details: readonly { readonly stream_detail?: readonly StreamInfo[] }[];
+}
 
 /** With TLS, the monitor port stays plain, as in the chart. */
 export class Nats extends NatsStore implements MatrixStore {
@@ -75,10 +86,50 @@ export class Nats extends NatsStore implements MatrixStore {
     await this.call(pod, `$JS.API.STREAM.CREATE.${name}`, { name, max_bytes: bytes, num_replicas: 3 });
   }
 
+  /** Creates a stream with a replica on each of these pods. */
+  createOn(name: string, pods: readonly string[], settings: object = {}): Promise<unknown> {
+    const tags = this.voters.filter((pod) => !pods.includes(pod)).map((pod) => `!${pod}`);
+    const config = { name, num_replicas: pods.length, ...(tags.length > 0 && { placement: { tags } }), ...settings };
+    return this.call(this.#anyPod, `$JS.API.STREAM.CREATE.${name}`, config);
+  }
+
+  /** Creates a stream that has several block files on every pod. A repeat adds no message twice. */
+  async fillBlocks(name: string): Promise<void> {
+    const { maxBytes, messages, size } = SMALL_BLOCKS;
+    await this.createOn(name, this.voters, { max_bytes: maxBytes });
+    for (let number = 0; number < messages; number++)
+      await this.call(this.#anyPod, name, 'x'.repeat(size), { 'Nats-Msg-Id': String(number) });
+  }
+
+  /** The number of messages in each running pod's own copy. */
+  messagesIn(stream: string): Promise<readonly number[]> {
+    return Promise.all(
+      this.#site.running().map(async (pod) => {
+        const { account_details } = await this.nodeOf(pod).monitor<Holdings>('/jsz?streams=1');
+        const own = account_details.flatMap(({ stream_detail = [] }) => stream_detail).find(({ name }) => name === stream);
+        return own?.state.messages ?? 0;
+      }),
+    );
+  }
+
+  /** The number of messages that clients see. Requests a transfer and throws, unless that pod leads the stream already. */
+  async leadStreamBy(stream: string, preferred: string): Promise<number> {
+    const { cluster, state } = await this.call<StreamInfo>(this.#anyPod, `$JS.API.STREAM.INFO.${stream}`);
+    if (cluster.leader === preferred) return state.messages;
+    await this.call(this.#anyPod, `$JS.API.STREAM.LEADER.STEPDOWN.${stream}`, { placement: { preferred } });
+    throw new Error(`${preferred} does not lead ${stream} yet`);
+  }
+
   /** Enables a feature of 2.12 on the client's stream. */
   async allowAtomic(pod: RunningPod): Promise<void> {
     const { config } = await this.call<{ config: object }>(pod, '$JS.API.STREAM.INFO.file');
     await this.call(pod, '$JS.API.STREAM.UPDATE.file', { ...config, allow_atomic: true });
+  }
+
+  get #anyPod(): RunningPod {
+    const [pod] = this.#site.running();
+    if (!pod) throw new Error('no pod is running');
+    return pod;
   }
 
   get #tls() {

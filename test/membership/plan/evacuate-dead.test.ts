@@ -9,6 +9,7 @@ import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
 import {
   conditionOf,
+  difference,
   listing,
   movable,
   moving,
@@ -131,6 +132,7 @@ describe('each evacuation check', () => {
       (w) => listing(w, [{ ...orders, receivers: ['arc-2'] }]).hangs('arc-2'),
       /Waiting .*arc-2 to be live/,
     ],
+    ['copiesAgree', (w) => listing(w, [orders], { differences: [difference(orders.name, [0], [1])] }), /Blocked .*Cannot move APP\/ORDERS: arc-0 lacks messages/],
     ['roomKept', (w) => listing(w, [orders], { limits: { 2: 1 } }), /Blocked .*not enough room: arc-2 /],
   ];
 

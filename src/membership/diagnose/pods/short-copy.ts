@@ -20,7 +20,7 @@ export function shortCopyAdvice(
   withCounts = false,
 ): Message {
   const own = all.filter(({ short }) => short.includes(id));
-  const [pod = id] = podsOf([id], context);
+  const pod = String(podsOf([id], context)[0]);
   const fuller = someOf(
     podsOf(
       own.flatMap((each) => each.fuller).filter((other) => other !== id),

@@ -1,0 +1,63 @@
+/** What a direct query says about streams while the meta group is healthy. */
+import { describe, expect, jest, test } from '@jest/globals';
+
+import { status } from '../../src/cli/commands/status.ts';
+import { withLastingCopies } from '../../src/cli/inspect/lasting-copies.ts';
+import type { ReportData } from '../../src/cli/report/data.ts';
+import type { CopyComparison } from '../../src/membership/model/copies.ts';
+import { drivers } from '../../src/stores/drivers.ts';
+import { difference } from '../membership/replicated.ts';
+import { fakeNats } from './fake-nats.ts';
+import type { FakeNats } from './fake-nats.ts';
+
+async function reportOn(nats: FakeNats): Promise<ReportData> {
+  const { session, written } = await fakeNats({ ...nats, cluster: { ...nats.cluster, output: 'json' } });
+  jest.spyOn(session.clock, 'sleep').mockResolvedValue();
+  await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
+  return JSON.parse(written.out) as ReportData;
+}
+
+test('a short copy is a finding, whose step replaces that pod', async () => {
+  const report = await reportOn({ streams: { A: [0, 1, 2] }, messages: [100, 100, 71] });
+  expect(report).toMatchObject({
+    verdict: 'findings',
+    notes: [expect.stringContaining('APP/A (71 of 100)')],
+    nextStep: {
+      cause: 'MessagesMissing',
+      subjects: ['db-2'],
+      steps: [{ command: expect.stringMatching(/status sts\/db .*--replace db-2$/) }],
+    },
+  });
+});
+
+test.each<[string, CopyComparison, CopyComparison['kind']]>([
+  ['ends', { kind: 'known', reporters: [] }, 'known'],
+  ['moves', { kind: 'known', reporters: [], differences: [difference('A', [1], [0, 2])] }, 'known'],
+  ['cannot be read again', { kind: 'unknown', cause: 'timeout' }, 'unknown'],
+])('a difference that %s does not last', async (_, second, kind) => {
+  const first = { kind: 'known', reporters: [], differences: [difference('A', [2], [0, 1])] } as const;
+  const results = [first, second];
+  const driver = withLastingCopies({ ...drivers.Nats, compareCopies: async () => results.shift() ?? first });
+  const result = await driver.compareCopies?.([], async () => {});
+  expect({ differences: [], ...result }).toMatchObject({ kind, differences: [] });
+});
+
+describe('beside a pod that is Pending', () => {
+  const store = { running: 2, arePending: true, streams: { ONE: [2], TWO: [1, 2], THREE: [0, 1, 2], OTHER: [0] } };
+  const offline = async (nats: FakeNats) =>
+    (await reportOn(nats)).findings.filter(({ cause }) => cause === 'StreamsOffline');
+
+  test('the streams without a quorum are named', async () =>
+    expect(await offline(store)).toMatchObject([
+      { source: 'Data', subjects: ['db-2'], evidence: [{ text: 'APP/ONE, APP/TWO' }] },
+    ]));
+
+  test('without a user, the report says which it cannot name', async () =>
+    expect(await offline({ ...store, users: { lister: 'canary' } })).toMatchObject([
+      { source: 'Data', evidence: [{ text: 'APP/TWO' }] },
+      { source: 'Remark', message: expect.stringContaining('--account-users-secret') },
+    ]));
+
+  test('streams that can spare it are no finding', async () =>
+    expect(await offline({ ...store, streams: { THREE: [0, 1, 2] } })).toEqual([]));
+});
