@@ -54,7 +54,11 @@ export async function fakeNats(nats: FakeNats = {}) {
   const fake = await fakeCluster({
     ...chartPod(values),
     pods: Array.from({ length: arePending ? members : running }, (_, ordinal) => monitorPort(nats, ordinal)),
-    ...(arePending && { podStatuses: Array.from({ length: members }, (_, ordinal) => ordinal < running ? { phase: 'Running', podIP: '127.0.0.1' } : { phase: 'Pending' }) }),
+    ...(arePending && {
+      podStatuses: Array.from({ length: members }, (_, ordinal) =>
+        ordinal < running ? { phase: 'Running', podIP: '127.0.0.1' } : { phase: 'Pending' },
+      ),
+    }),
     otherPorts: { [values.clientPort ?? 4222]: port },
     ...cluster,
     objects: { configmaps: configMaps, ...cluster?.objects },

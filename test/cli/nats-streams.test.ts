@@ -21,7 +21,7 @@ test('a short copy is a finding, whose step replaces that pod', async () => {
   const report = await reportOn({ streams: { A: [0, 1, 2] }, messages: [100, 100, 71] });
   expect(report).toMatchObject({
     verdict: 'findings',
-    notes: [expect.stringContaining('APP/A (71 of 100)')],
+    causes: [expect.stringContaining('APP/A (71 of 100)')],
     nextStep: {
       cause: 'MessagesMissing',
       subjects: ['db-2'],

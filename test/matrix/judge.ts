@@ -105,6 +105,11 @@ function judgeScreens(expected: Expectation, evidence: Evidence): readonly Findi
   ];
   return [
     ...missingCauses(expected, 'status NAME', unwrapped(screens.raftCluster.text)),
+    ...missingCauses(
+      { cause: expected.directCause ?? [] },
+      'status sts/NAME',
+      unwrapped(screens.statefulSet.text),
+    ),
     ...titled.flatMap(({ title, text, code }) => [
       ...missingCauses({ cause: expected.pluginCause ?? [] }, title, unwrapped(text)),
       ...findings('truth', [
@@ -118,8 +123,13 @@ function judgeScreens(expected: Expectation, evidence: Evidence): readonly Findi
   ];
 }
 
-function troubleOf({ disablesVoter }: Expectation, canWrite: boolean, unlisted: readonly string[]): string | false {
+function troubleOf(
+  { disablesVoter, losesMessages }: Expectation,
+  canWrite: boolean,
+  unlisted: readonly string[],
+): string | false {
   if (!canWrite) return 'new clients cannot write';
+  if (losesMessages) return 'a copy lacks messages';
   return (disablesVoter || unlisted.length > 0) && 'a voter is outside the cluster';
 }
 

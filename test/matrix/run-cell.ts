@@ -46,7 +46,8 @@ export async function runCell(subject: Subject, cell: Cell, options: CellOptions
     if (!options.repairs) return { evidence, findings };
     const { steps, findings: ofAdvice } = await repair(subject, cell, evidence);
     const ofEnding = judgeEnding(await endingOf(subject, options.alerts));
-    return { evidence, steps, findings: [...findings, ...ofAdvice, ...ofEnding] };
+    const remaining = ((await cell.remains?.(subject)) ?? []).map((text) => ({ check: 'repair', text }) as const);
+    return { evidence, steps, findings: [...findings, ...ofAdvice, ...ofEnding, ...remaining] };
   } finally {
     await recordEnd(cluster, twin, timeline);
     await twin.remove();

@@ -17,7 +17,12 @@ export const moving = (name: string, more: Partial<ReplicaGroup> = {}) =>
   stream(name, [0, 1, 4, 2], { replicas: 3, assigned: pods(0, 1, 2), ...more });
 
 /** The members with the ordinals in `short` have 71 messages of the group, and those in `fuller` 100. */
-export function difference(group: string, short: readonly number[], fuller: readonly number[], doubt?: CopyDifference['doubt']): CopyDifference {
+export function difference(
+  group: string,
+  short: readonly number[],
+  fuller: readonly number[],
+  doubt?: CopyDifference['doubt'],
+): CopyDifference {
   const messages = new Map(pods(...short, ...fuller).map((id, index) => [id, index < short.length ? 71 : 100]));
   return { group, short: pods(...short), fuller: pods(...fuller), messages, ...(doubt && { doubt }) };
 }

@@ -19,7 +19,7 @@ export interface Spec {
 }
 
 export type GivenFacts = Partial<
-  Pick<CachedObservation, 'mayRemove' | 'otherClusters' | 'placement' | 'replicaPlacement' | 'budgets' | 'comparison'>
+  Pick<CachedObservation, 'mayRemove' | 'otherClusters' | 'placement' | 'replicaPlacement' | 'budgets' | 'comparison' | 'copies'>
 > & {
   readonly isGuardLifted?: boolean;
   readonly deleting?: boolean;

@@ -225,6 +225,7 @@ export class World extends Nodes {
       placement: this.#facts.placement,
       replicaPlacement: this.#facts.replicaPlacement,
       comparison: this.#facts.comparison,
+      copies: this.#facts.copies,
       budgets: this.#facts.budgets,
       pvcs: this.pvcs,
       storage: storageOf(pods, this.storage),

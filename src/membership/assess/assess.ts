@@ -92,9 +92,7 @@ function unsettledIn(
   const impaired = [...(memory.replicaProblems?.keys() ?? [])];
   if (memory.copies?.differences.some(({ isLasting }) => !isLasting)) impaired.push('copies');
   const problems = [state.problem?.reason, state.disagreement?.reason];
-  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired].filter(
-    Boolean,
-  );
+  const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired].filter(Boolean);
   if (wrong.length === 0) return undefined;
   const what = wrong.join(', ');
   return memory.unsettled?.what === what ? memory.unsettled : { what, since: now.monotonic };

@@ -36,7 +36,11 @@ function pauseAfter({ failures, differences }: CopyHistory): number {
   return differences.every(({ isLasting }) => isLasting) ? reportAfter : shortestPause;
 }
 
-export function copyHistoryIn({ processes, comparison }: CopyFacts, { facts, now }: Pick<Context, 'facts' | 'now'>, { copies: last }: Memory): CopyHistory {
+export function copyHistoryIn(
+  { processes, comparison }: CopyFacts,
+  { facts, now }: Pick<Context, 'facts' | 'now'>,
+  { copies: last }: Memory,
+): CopyHistory {
   const at = now.monotonic;
   const { differences: before = [], failures = 0, processes: compared = new Set<string>() } = last ?? {};
   if (comparison.kind === 'unknown' || isUndecided(comparison))

@@ -35,8 +35,14 @@ describe('NATS', () => {
   test('a fuller copy is kept, and the short one may be replaced', async () => {
     const store = { streams: { A: [0, 1, 2] } };
     const losses = [expect.stringMatching(/db-2 has messages that db-0 lacks.*APP.A\. Repair the copy on db-0/)];
-    expect(await nats({ ...store, messages: [71, 100, 100] })).toMatchObject({ verdict: 'findings', losses, commands: [] });
-    expect(await nats({ ...store, messages: [100, 100, 71] })).toMatchObject({ summary: 'Replacing db-2 is safe now.' });
+    expect(await nats({ ...store, messages: [71, 100, 100] })).toMatchObject({
+      verdict: 'findings',
+      losses,
+      commands: [],
+    });
+    expect(await nats({ ...store, messages: [100, 100, 71] })).toMatchObject({
+      summary: 'Replacing db-2 is safe now.',
+    });
   });
 
   test('no flag accepts a replica that is only behind', async () => {

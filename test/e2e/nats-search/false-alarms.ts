@@ -22,5 +22,7 @@ export async function alarmsInPlugin({ admin }: Run): Promise<readonly string[]>
   const { stdout, stderr } = await admin.run('kubectl raft status sts/arc -o json');
   if (stdout === '') return [`the plugin failed: ${stderr}`];
   const { findings } = JSON.parse(stdout) as ReportData;
-  return findings.filter(({ cause }) => cause === messagesMissing).map(({ message }) => `false alarm in the plugin: ${message}`);
+  return findings
+    .filter(({ cause }) => cause === messagesMissing)
+    .map(({ message }) => `false alarm in the plugin: ${message}`);
 }

@@ -6,6 +6,7 @@ import { networkFailures } from './network.ts';
 import { podFailures } from './pods.ts';
 import { starts } from './starts.ts';
 import { storageFailures } from './storage.ts';
+import { streamFailures } from './streams.ts';
 
 const failures = Object.entries({
   ...podFailures,
@@ -14,6 +15,7 @@ const failures = Object.entries({
   ...accessFailures,
   ...networkFailures,
   ...starts,
+  ...streamFailures,
 });
 const matrix = failures.flatMap(([failure, scenarioOn]) =>
   STORE_NAMES.map((store) => Object.assign({ name: `${store}/${failure}`, store }, scenarioOn(store))),

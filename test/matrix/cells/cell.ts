@@ -9,6 +9,7 @@ export function withAnyWords(cell: Cell): Cell {
     ...cell,
     cause: [],
     pluginCause: [],
+    directCause: [],
     ...(remedy && { remedy: { ...remedy, advice: /./ } }),
     ...(lastRemedy && { lastRemedy: { ...lastRemedy, advice: /./ } }),
   };
@@ -26,7 +27,7 @@ export type Failure = (store: StoreName) => Scenario | { readonly notApplicable:
 
 export interface Scenario extends Expectation {
   readonly options?: StoreOptions;
-  readonly setup?: Partial<Pick<Setup, 'policy' | 'probe' | 'strategy'>>;
+  readonly setup?: Partial<Pick<Setup, 'policy' | 'probe' | 'replicas' | 'strategy'>>;
   /** The client reaches only Ready pods. */
   readonly isBehindService?: boolean;
   /** An image that only this failure needs. */
@@ -45,6 +46,8 @@ export interface Scenario extends Expectation {
   readonly remedy?: Remedy;
   /** The same, once the status has no command left. */
   readonly lastRemedy?: Remedy;
+  /** What is still wrong after the repair, if the client cannot see that. */
+  readonly remains?: (subject: Subject) => Promise<readonly string[]>;
 }
 
 export interface Expectation {
@@ -56,6 +59,10 @@ export interface Expectation {
   readonly pluginCause?: readonly RegExp[];
   /** Neither a critical alert nor that for Stalled may fire, although clients cannot write. */
   readonly isRoutine?: boolean;
+  /** A copy lacks acknowledged messages, although writes succeed. */
+  readonly losesMessages?: boolean;
+  /** What only a direct query can see. The screen of `status sts/NAME` must match each of these. */
+  readonly directCause?: readonly RegExp[];
   /** One of these must fire. */
   readonly alerts: readonly string[];
 }

@@ -19,7 +19,9 @@ const shortCopy: Scenario = {
   alerts: ['RaftClusterReplicasBehind'],
   remains: async (subject) => {
     const counts = await subject.storeAs(Nats).messagesIn(LEDGER);
-    return counts.every((count) => count === SMALL_BLOCKS.messages) ? [] : [`the copies hold ${counts.join(', ')} messages`];
+    return counts.every((count) => count === SMALL_BLOCKS.messages)
+      ? []
+      : [`the copies hold ${counts.join(', ')} messages`];
   },
 };
 

@@ -106,7 +106,9 @@ export class Nats extends NatsStore implements MatrixStore {
     return Promise.all(
       this.#site.running().map(async (pod) => {
         const { account_details } = await this.nodeOf(pod).monitor<Holdings>('/jsz?streams=1');
-        const own = account_details.flatMap(({ stream_detail = [] }) => stream_detail).find(({ name }) => name === stream);
+        const own = account_details
+          .flatMap(({ stream_detail = [] }) => stream_detail)
+          .find(({ name }) => name === stream);
         return own?.state.messages ?? 0;
       }),
     );

@@ -132,7 +132,11 @@ describe('each evacuation check', () => {
       (w) => listing(w, [{ ...orders, receivers: ['arc-2'] }]).hangs('arc-2'),
       /Waiting .*arc-2 to be live/,
     ],
-    ['copiesAgree', (w) => listing(w, [orders], { differences: [difference(orders.name, [0], [1])] }), /Blocked .*Cannot move APP\/ORDERS: arc-0 lacks messages/],
+    [
+      'copiesAgree',
+      (w) => listing(w, [orders], { differences: [difference(orders.name, [0], [1])] }),
+      /Blocked .*Cannot move APP\/ORDERS: arc-0 lacks messages/,
+    ],
     ['roomKept', (w) => listing(w, [orders], { limits: { 2: 1 } }), /Blocked .*not enough room: arc-2 /],
   ];
 

@@ -24,7 +24,9 @@ test.each([
 ])('%d pods that expect %d voters are to be scaled to %d', (pods, expected, replicas) => {
   const world = forming(pods, expected);
   expect(conditionOf(world, 'Ready')).toMatch(/^False NoLeader: .*configured as a cluster/);
-  expect(world.status.findings).toMatchObject([{ cause: 'TooFewPods', steps: [{ kind: 'ScaleStatefulSet', replicas }] }]);
+  expect(world.status.findings).toMatchObject([
+    { cause: 'TooFewPods', steps: [{ kind: 'ScaleStatefulSet', replicas }] },
+  ]);
 });
 
 test.each([

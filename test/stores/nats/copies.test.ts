@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import type { CopyDifference } from '../../../src/membership/model/copies.ts';
 import { HttpError } from '../../../src/ports/http.ts';
@@ -35,7 +35,9 @@ async function compare(copies: readonly Reads[], config: object = {}) {
     const http = new FakeHttp(() => {
       const next = stream(pauses.length);
       if (next.state instanceof Error) return next.state;
-      return httpResponse(200, { account_details: [{ id: 'A', ...(next.state !== 'gone' && { stream_detail: [next] }) }] });
+      return httpResponse(200, {
+        account_details: [{ id: 'A', ...(next.state !== 'gone' && { stream_detail: [next] }) }],
+      });
     });
     const first = { ...stream(0), cluster: { raft_group: 'G' }, config: { retention: 'limits', ...config } };
     return {
@@ -140,7 +142,9 @@ describe('on recorded servers', () => {
   });
 
   test('a server that cannot be read makes the comparison unknown', async () =>
-    expect(await driver.compareCopies?.(new Replay('nats-3 stopped').nodes(), sleep)).toMatchObject({ kind: 'unknown' }));
+    expect(await driver.compareCopies?.(new Replay('nats-3 stopped').nodes(), sleep)).toMatchObject({
+      kind: 'unknown',
+    }));
 
   test('the placement has the differences too', async () => {
     const replay = new Replay('all running').setStream('state', { bytes: 1, ...full[0] });

@@ -83,12 +83,16 @@ describe.each(versions)('recorded on %s', (version) => {
     }),
   );
 
-  test.each([
-    ['removed while running', 'removed', 'was removed from the cluster, or because its storage is full'],
-  ])('%s: %s', async (scenario, kind, text) => expect(await read(replay(scenario))).toEqual(failure(kind, text)));
+  test.each([['removed while running', 'removed', 'was removed from the cluster, or because its storage is full']])(
+    '%s: %s',
+    async (scenario, kind, text) => expect(await read(replay(scenario))).toEqual(failure(kind, text)),
+  );
 
   test('the first of four servers expects the others', async () =>
-    expect(await read(replay('first of four servers'))).toEqual({ ...failure('leaderless', 'expects 4 servers'), expectedVoters: 4 }));
+    expect(await read(replay('first of four servers'))).toEqual({
+      ...failure('leaderless', 'expects 4 servers'),
+      expectedVoters: 4,
+    }));
 });
 
 test('a removed server that has restarted is not in its own configuration', async () => {
