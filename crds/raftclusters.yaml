@@ -972,8 +972,8 @@ spec:
                         maxLength: 64
                       replicaProblem:
                         description:
-                          'NATS only. Why streams on this live member may be unavailable: StorageFull, StreamOffline, or NotCurrent
-                          once that has lasted 30 s.'
+                          'NATS only. What is wrong with streams on this live member: StorageFull, StreamOffline, or after 30 s
+                          NotCurrent or MessagesMissing.'
                         type: string
                         minLength: 1
                         maxLength: 64

@@ -105,11 +105,7 @@ function judgeScreens(expected: Expectation, evidence: Evidence): readonly Findi
   ];
   return [
     ...missingCauses(expected, 'status NAME', unwrapped(screens.raftCluster.text)),
-    ...missingCauses(
-      { cause: expected.directCause ?? [] },
-      'status sts/NAME',
-      unwrapped(screens.statefulSet.text),
-    ),
+    ...missingCauses({ cause: expected.directCause ?? [] }, 'status sts/NAME', unwrapped(screens.statefulSet.text)),
     ...titled.flatMap(({ title, text, code }) => [
       ...missingCauses({ cause: expected.pluginCause ?? [] }, title, unwrapped(text)),
       ...findings('truth', [

@@ -19,7 +19,10 @@ export interface Spec {
 }
 
 export type GivenFacts = Partial<
-  Pick<CachedObservation, 'mayRemove' | 'otherClusters' | 'placement' | 'replicaPlacement' | 'budgets' | 'comparison' | 'copies'>
+  Pick<
+    CachedObservation,
+    'mayRemove' | 'otherClusters' | 'placement' | 'replicaPlacement' | 'budgets' | 'comparison' | 'copies'
+  >
 > & {
   readonly isGuardLifted?: boolean;
   readonly deleting?: boolean;

@@ -26,6 +26,7 @@ export function withLastingCopies(driver: StoreDriver): StoreDriver {
 }
 
 /** For the polls of a restart, which compares the copies before each pod. */
-export function withoutCopies({ compareCopies: _, ...driver }: StoreDriver): StoreDriver {
-  return driver;
+export function withoutCopies(driver: StoreDriver): StoreDriver {
+  const { compareCopies: _, ...rest } = driver;
+  return rest;
 }

@@ -32,7 +32,7 @@ export interface MemberReport extends Placement {
   readonly state: 'live' | 'dead' | 'not live' | 'responding' | 'sealed' | 'unknown';
   /** Absent if the member did not report it. */
   readonly version?: string;
-  /** Why streams on this live member may be unavailable: `NotCurrent` or `StorageFull`. */
+  /** What is wrong with streams on this live member, such as `NotCurrent`. */
   readonly replicaProblem?: string;
   /** Whether its pod has an older template than the StatefulSet. Absent without a pod, or until that is known. */
   readonly isOutdated?: boolean;

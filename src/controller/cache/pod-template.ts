@@ -3,7 +3,7 @@ import type { Store } from '../../api/stores.ts';
 import { field } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
 import type { Startup } from '../../membership/model/startup.ts';
-import type { ContainerSpec } from '../../stores/common/driver.ts';
+import type { ContainerSpec } from '../../stores/common/container-spec.ts';
 import { containerReaders } from '../../stores/drivers.ts';
 
 /**

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 
 import { at, listAt, textAt } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
-import type { ContainerSpec } from '../../stores/common/driver.ts';
+import type { ContainerSpec } from '../../stores/common/container-spec.ts';
 import { specOf } from '../cache/pod-template.ts';
 
 /** A key of a Secret or ConfigMap in the namespace of the pod. */

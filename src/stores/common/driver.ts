@@ -204,18 +204,6 @@ export interface Session {
   borrowToken(): void;
 }
 
-/**
- * A container's command and environment in a pod template. References to variables with literal values are expanded.
- */
-export interface ContainerSpec {
-  /** `command` followed by `args`. Empty if the image's entry point runs. */
-  readonly argv: readonly string[];
-  /** A variable whose value comes from elsewhere has the value `$(NAME)`. */
-  readonly env: ReadonlyMap<string, string>;
-  /** A ConfigMap or Secret may set more variables. */
-  readonly hasEnvFrom: boolean;
-}
-
 /** The store-specific part of a driver. Here `read` and `mayRemove` may throw. */
 interface AdminApi extends Omit<StoreDriver, 'traits' | 'remove'> {
   /** The traits that are not in the store's row in `api/stores.ts`. */

@@ -1,5 +1,5 @@
 import type { Startup } from '../../membership/model/startup.ts';
-import type { ContainerSpec } from '../common/driver.ts';
+import type { ContainerSpec } from '../common/container-spec.ts';
 
 /**
  * Infers from a container's command and environment how it starts etcd. Undefined if it does not run etcd, or if that

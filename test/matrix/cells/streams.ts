@@ -41,8 +41,8 @@ const offlineStreams = (): Scenario => {
 
 const singlePod: Scenario = {
   setup: { replicas: 1 },
-  isNeverHealthy: true,
-  fail: (subject) => subject.require('the pod to run', () => subject.twin.site.running().length === 1),
+  installs: true,
+  fail: (subject) => subject.twin.install(),
   canWrite: false,
   disablesVoter: false,
   cause: [/configured as a cluster, but has only 1 pod/],

@@ -147,8 +147,8 @@ describe('on recorded servers', () => {
     }));
 
   test('the placement has the differences too', async () => {
-    const replay = new Replay('all running').setStream('state', { bytes: 1, ...full[0] });
-    replay.set('/jsz', 'total', undefined).setStream('state.messages', 71, 'nats-2');
+    const replay = new Replay('all running').setStream('state.last_seq', 100).setStream('state.messages', 100);
+    replay.setStream('state.messages', 71, 'nats-2');
     expect(await driver.readReplicas?.(replay.nodes())).toMatchObject({
       differences: [{ group: 'APP/R3', short: [ids[2]], doubt: 'unconfirmed' }],
     });
