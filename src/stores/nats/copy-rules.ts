@@ -51,11 +51,15 @@ export function isAdvancing(copy: Series): boolean {
 const expiryMargin = 60_000;
 
 /** Whether `max_age` explains the difference: only the oldest messages are missing, and they are due at `now`. */
-export function isExpiring(short: State, fuller: State, config: Config, now = ''): boolean {
+export function isExpiring(short: State, fuller: State, config: Config, now: string | undefined): boolean {
   const { max_age: nanoseconds, allow_msg_ttl: mayNeverExpire } = config;
   if (typeof nanoseconds !== 'number' || nanoseconds <= 0 || gapsIn(short) > gapsIn(fuller)) return false;
-  const left = (parseTime(fuller.first_ts ?? '') ?? NaN) + nanoseconds / 1e6 - (parseTime(now) ?? NaN);
+  const left = timeOf(fuller.first_ts) + nanoseconds / 1e6 - timeOf(now);
   return left < expiryMargin && (left > -expiryMargin || mayNeverExpire !== true);
+}
+
+function timeOf(text = ''): number {
+  return parseTime(text) ?? NaN;
 }
 
 /** How many sequence numbers up to its last have no message. */

@@ -81,6 +81,7 @@ describe('a difference', () => {
       'b < a',
     ],
     ['old messages that are not due', [old('2026-01-01T11:30:00Z'), beheaded], { max_age: hour }, 'b < a'],
+    ['an emptied copy, of messages whose age is unknown', [full, [state(0, 100)]], { max_age: hour }, 'b < a'],
     ['a gap beside messages that are due', [old('2026-01-01T11:00:00Z'), holed], { max_age: hour }, 'b < a'],
     [
       'messages that were never to expire',
