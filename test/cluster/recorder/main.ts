@@ -17,10 +17,10 @@ const cluster = await startRecordingCluster(console.log);
 const played = await playAll(cases, await stageOn(cluster, AbortSignal.timeout(TIMEOUT)));
 await cluster.stop();
 
-const committed = values.update ? undefined : Map.groupBy(readRecordings(), (each) => each.case);
+const committed = values.update ? undefined : readRecordings();
 const results = [...played].map(([name, { versions, failure }]) => {
   const recording = recordingOf(name, versions);
-  const changes = committed ? differences(committed.get(name) ?? [], recording) : [];
+  const changes = committed ? differences(name, recording, committed) : [];
   return { name, recording, faults: failure === undefined ? changes : [failure, ...changes] };
 });
 const failed = results.filter(({ faults }) => faults.length > 0);

@@ -2,13 +2,7 @@ import type * as k8s from '../../../src/kube/models.ts';
 import type { Recorded } from './recordings.ts';
 
 /** Seconds. Whether a shorter phase is ever reported depends on when the kubelet syncs. */
-const lasting = 8;
-
-/** What a status says about the pod and each of its containers, without times, messages and counts. */
-export function phasesIn({ status }: Pick<Recorded, 'status'>): readonly string[] {
-  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return [words('pod', status.phase, status.reason), ...containers.map((each) => words(each.name, phaseOf(each)))];
-}
+const lasting = 20;
 
 export function phaseOf({ state, lastState, ready }: k8s.ContainerStatus): string {
   const now = state?.running
@@ -17,23 +11,33 @@ export function phaseOf({ state, lastState, ready }: k8s.ContainerStatus): strin
   return words(now, lastState?.terminated && `after ${lastState.terminated.reason}`);
 }
 
-/** The phases of one case that a run lacks although they last in the other, as sentences. */
-export function differences(committed: readonly Recorded[], fresh: readonly Recorded[]): readonly string[] {
-  const lacking = (phases: readonly Recorded[], other: readonly Recorded[]) => [
-    ...lastingPhases(phases).difference(new Set(other.flatMap(phasesIn))),
-  ];
+/**
+ * How a new run of one case differs from the committed recordings, as sentences. A phase that lasted in that case must recur.
+ * One that lasts now must be in some recording, or else no diagnosis was tested on it.
+ */
+export function differences(
+  name: string,
+  fresh: readonly Recorded[],
+  committed: readonly Recorded[],
+): readonly string[] {
+  const before = committed.filter((each) => each.case === name);
+  const lost = lastingPhases(before).difference(new Set(fresh.flatMap(phasesIn)));
+  const added = lastingPhases(fresh).difference(new Set(committed.flatMap(phasesIn)));
   return [
-    ...lacking(committed, fresh).map((phase) => `no longer reported: ${phase}`),
-    ...lacking(fresh, committed).map((phase) => `newly reported: ${phase}`),
+    ...lost.values().map((phase) => `no longer reported: ${phase}`),
+    ...added.values().map((phase) => `newly reported: ${phase}`),
   ];
 }
 
-/** A busy machine draws out the start of a pod, so its phases do not count. */
 function lastingPhases(recording: readonly Recorded[]): ReadonlySet<string> {
-  const phases = recording.flatMap((each, index) =>
-    (recording[index + 1]?.at ?? Infinity) - each.at >= lasting ? phasesIn(each) : [],
-  );
-  return new Set(phases.filter((phase) => !/ (Pending|ContainerCreating|PodInitializing|unready)$/.test(phase)));
+  const lasts = ({ at }: Recorded, index: number) => (recording[index + 1]?.at ?? Infinity) - at >= lasting;
+  return new Set(recording.filter(lasts).flatMap(phasesIn));
+}
+
+/** What a status says about the pod and its containers, without names, times, messages and counts. */
+function phasesIn({ status }: Recorded): readonly string[] {
+  const { phase, reason, initContainerStatuses = [], containerStatuses = [] } = status;
+  return [words('pod', phase, reason), ...[...initContainerStatuses, ...containerStatuses].map(phaseOf)];
 }
 
 function words(...parts: readonly (string | undefined)[]): string {
