@@ -70,9 +70,9 @@ test('the status shows each run of a container, and since when the pod is not Re
   expect(status()?.conditions).toEqual([{ type: 'Ready', status: 'False', lastTransitionTime: first?.finishedAt }]);
 });
 
-function phaseOf(container: { state?: object; lastState?: object; restartCount?: number } | undefined): string {
-  const { state = {}, lastState = {}, restartCount } = container ?? {};
-  return [restartCount, ...Object.keys(state), ...Object.keys(lastState)].join(' ');
+function phaseOf(container: Partial<Record<'state' | 'lastState' | 'restartCount', unknown>> | undefined): string {
+  const { state, lastState, restartCount } = container ?? {};
+  return [restartCount, ...Object.keys(state ?? {}), ...Object.keys(lastState ?? {})].map(String).join(' ');
 }
 
 test('a crash loop passes only through phases that a real kubelet reported', async () => {
