@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { assess } from '../../../src/membership/assess/assess.ts';
+import { unhangStep } from '../../../src/membership/diagnose/pods/repair.ts';
 import { judgedStep, stopVerdict } from '../../../src/membership/diagnose/pods/stop-verdict.ts';
 import type { PodFacts } from '../../../src/membership/model/observation.ts';
 import { cluster } from '../cluster.ts';
@@ -69,6 +70,13 @@ describe('without a quorum, deleting hung pods', () => {
     const world = withoutQuorum();
     change(world);
     expect(verdictOn(world, hung)).toBe('left out');
+  });
+
+  test('leaves a pod that is its own only seed for last', () => {
+    const world = withoutQuorum().set('arc', { isParallel: true, seeds: ['arc-1.arc:9100'] });
+    const advised = (pods: readonly string[]) => unhangStep(pods, assess(world.context()))?.command;
+    expect(advised(hung.pods)).toMatchObject({ pods: ['arc-2'] });
+    expect(advised(['arc-1'])).toMatchObject({ pods: ['arc-1'] });
   });
 
   test('is left out if a pod belongs to no StatefulSet of the store', () => {

@@ -155,13 +155,6 @@ describe('a majority that hangs', () => {
     ['OrderedReady, above a pod that is not Ready', { claims: ['data'] }, false, undefined],
     ['Parallel, with a newer template', { claims: ['data'], isParallel: true, revision: 'new' }, true, undefined],
     ['Parallel, with PVCs that were not read', { claims: ['other'], isParallel: true }, true, undefined],
-    [
-      'Parallel, beside its own only seed',
-      { claims: ['data'], isParallel: true, seeds: ['arc-1.arc:9100'] },
-      true,
-      'arc-2',
-    ],
-    ['OrderedReady, as its own only seed', { claims: ['data'], seeds: ['arc-1.arc:9100'] }, true, 'arc-1'],
     ['Parallel, without PVCs', { isParallel: true }, true, undefined],
     ['Parallel, after a scale-down', { claims: ['data'], isParallel: true, replicas: 2 }, true, 'arc-1'],
   ])('is deleted only where it returns with its data: %s', (_, set, isFirstReady, pods) => {
