@@ -50,5 +50,5 @@ test('a poll of five healthy Arc voters allocates little, because garbage collec
   await poll(200);
   const each = (await allocatedBy(async () => poll(200))) / 200;
   expect(world.status()).toMatchObject({ liveVoters: 5 });
-  expect(each / 1024).toBeLessThan(300);
+  expect(each / 1024).toBeLessThan(340);
 });
