@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { killedWithParent } from './killed-with-parent.ts';
 import { within } from './wait-until.ts';
 
@@ -47,6 +47,9 @@ export class Processes {
 export class Managed {
   readonly name: string;
   readonly log: string;
+  /** The bytes that earlier processes had written to `log`. */
+  readonly logStart: number;
+  readonly startedAt = Date.now();
   /** Resolves when the process has exited, or could not be started (exit code 127). */
   readonly exited: Promise<Exit>;
   readonly #child: ChildProcess;
@@ -57,6 +60,7 @@ export class Managed {
     this.log = spec.log;
     const [file, args] = killedWithParent(spec.file, spec.args);
     const output = openSync(spec.log, 'a', 0o600);
+    this.logStart = fstatSync(output).size;
     this.#child = spawn(file, args, {
       detached: true,
       stdio: ['ignore', output, output],

@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import type { Network } from '../network.ts';
 import type { Processes, ProcessSpec } from '../processes.ts';
 import { watch } from '../kube-watch.ts';
 import { within } from '../wait-until.ts';
-import { containerProcess, logFile, type Host } from './container-process.ts';
+import { containerLog } from './container-logs.ts';
+import { containerProcess, type Host } from './container-process.ts';
 import { ExecEndpoint } from './exec.ts';
 import { Faults } from './faults.ts';
 import type { HostsFile } from './hosts-file.ts';
@@ -46,7 +46,7 @@ export class NodeAgent {
   readonly portForward = new PortForwardEndpoint(
     (pod) => this.pods.findLast(({ key }) => key === pod)?.address,
     this.#exec,
-    (pod) => this.#logOf(pod),
+    (pod, query) => containerLog([...this.#live.values()].findLast(({ key }) => key === pod)?.runs ?? [], query),
   );
   readonly #options: NodeAgentOptions;
   readonly #faults = new Faults();
@@ -183,12 +183,6 @@ export class NodeAgent {
     // A kubelet does not expand variables in these arguments.
     const literal = command.map((word) => word.replaceAll('$', '$$$$'));
     return containerProcess(this.#options.host, runner.pod, container, runner.address, { command: literal });
-  }
-
-  /** Unlike a kubelet's log, it includes the earlier runs of the container. */
-  #logOf(key: string): string {
-    const runner = [...this.#live.values()].findLast((each) => each.key === key);
-    return runner?.process ? readFileSync(logFile(this.#options.host.run, runner.pod), 'utf8') : '';
   }
 
   #processOf(key: PodKey): NonNullable<PodRunner['process']> {

@@ -73,7 +73,7 @@ export async function containerProcess(
 }
 
 /** Stdout and stderr of every run of a pod's process. The file outlives the pod. */
-export function logFile(run: RunFolder, pod: Pod): string {
+function logFile(run: RunFolder, pod: Pod): string {
   const { namespace = 'default', name, uid } = pod.metadata;
   return `${run.folder('logs', namespace)}/${name}-${uid}.log`;
 }

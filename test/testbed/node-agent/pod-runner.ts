@@ -27,6 +27,8 @@ export class PodRunner {
   readonly address: string;
   /** Resolves when the process has exited and the pod's folder is removed. */
   readonly done: Promise<void>;
+  /** Every process of the container so far. */
+  readonly runs: Managed[] = [];
   readonly #parts: RunnerParts;
   readonly #container: Container;
   readonly #status: StatusWriter;
@@ -174,6 +176,7 @@ export class PodRunner {
         const spec = await containerProcess(this.#parts.host, this.pod, this.#container, this.address);
         if (this.#ending.signal.aborted) return undefined;
         this.#process = this.#parts.processes.start(spec);
+        this.runs.push(this.#process);
         return this.#process;
       } catch (error) {
         const reason = error instanceof StartError ? error.reason : 'CreateContainerConfigError';

@@ -27,11 +27,15 @@ export class PortForwardEndpoint {
   readonly #open = new Set<{ destroy(): void }>();
 
   /** `addressOf` gives the address of a running pod. `exec` and the logs share the kubelet's port. */
-  constructor(addressOf: (pod: string) => string | undefined, exec: ExecEndpoint, logOf: (pod: string) => string) {
+  constructor(
+    addressOf: (pod: string) => string | undefined,
+    exec: ExecEndpoint,
+    logOf: (pod: string, query: URLSearchParams) => Buffer | undefined,
+  ) {
     this.#server.on('request', (request, response) => {
-      const pod = /^\/containerLogs\/([^/]+\/[^/]+)\//.exec(request.url ?? '')?.[1];
-      if (pod === undefined || addressOf(pod) === undefined) response.writeHead(404).end();
-      else response.end(logOf(pod));
+      const { pathname, searchParams } = new URL(request.url ?? '', 'https://kubelet');
+      const log = logOf(/^\/containerLogs\/([^/]+\/[^/]+)\//.exec(pathname)?.[1] ?? '', searchParams);
+      response.writeHead(log ? 200 : 404).end(log);
     });
     this.#server.on('upgrade', (request, socket, head) => {
       const url = new URL(request.url ?? '', 'https://kubelet');
