@@ -83,6 +83,7 @@ const bedParts: readonly Part[] = [
       real(script('recorded Arc responses', 'test/stores/arc/fixtures/compare.ts')),
       real(script('recorded rqlite responses', 'test/stores/rqlite/fixtures/compare.ts')),
       real(script('recorded OpenBao responses', 'test/stores/openbao/fixtures/compare.ts')),
+      real(suite('errors in the logs of real servers', 'test/stores/logs/recorder/main.ts')),
       real(suite('etcd contract: 3.5', 'test/stores/etcd/contract/contract.check.ts', '3.5')),
       real(suite('etcd contract: 3.6', 'test/stores/etcd/contract/contract.check.ts', '3.6')),
       {

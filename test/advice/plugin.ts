@@ -23,7 +23,11 @@ export async function statusOfRaftCluster(objects: Objects): Promise<Output> {
   const list = async ({ plural }: Resource) => objects[plural] ?? [];
   const find = async (resource: Resource, { name }: { readonly name: string }) =>
     (await list(resource)).find(({ metadata }) => metadata.name === name);
-  const session = { api: { list, find, allows: async () => true }, clock: new ManualClock(), namespace };
+  const session = {
+    api: { list, find, allows: async () => true, log: async () => Buffer.of() },
+    clock: new ManualClock(),
+    namespace,
+  };
   return outputOf(session as unknown as Session, { kind: 'RaftCluster', names: ['arc'] });
 }
 

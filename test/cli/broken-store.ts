@@ -53,6 +53,11 @@ export class BrokenStore {
     this.#guard.settle();
   }
 
+  /** Gives the pod a status that changes nothing for the operator. */
+  run(pod: string, status: object): void {
+    this.#statuses.set(pod, status);
+  }
+
   /** Gives the pod this status in Kubernetes, from which the operator's facts follow. */
   stop(pod: string, status: object): void {
     this.#statuses.set(pod, status);
@@ -73,7 +78,7 @@ export class BrokenStore {
     this.#guard.reconcile();
     world.after(60_000);
     this.#guard.reconcile();
-    const snapshot = this.#snapshot();
+    const snapshot = this.snapshot();
     if (kind !== 'StatefulSet') {
       const { findings: _, ...older } = world.status;
       const status = kind === 'RaftCluster' ? world.status : older;
@@ -98,7 +103,7 @@ export class BrokenStore {
     } as unknown as Inspection);
   }
 
-  #snapshot(): Snapshot {
+  snapshot(): Snapshot {
     const { sets, pods } = this.world.observe();
     const readAt = this.world.context().now.wall;
     const existing = [...pods].flatMap(([name, facts]): Pod[] => {

@@ -46,6 +46,17 @@ test('retries end, and the error does not promise another', async () => {
   expect(server.received).toHaveLength(11);
 });
 
+test('a log is requested with its limits, never again, and a denial names the permission', async () => {
+  const tail = { container: 'a&b', previous: true, tailLines: 2, limitBytes: 9, timeout: 5000 };
+  const { api } = connect([200, 429, 403]);
+  expect(Buffer.from(await api.log(key, tail)).toString()).toBe(JSON.stringify(pod('arc-0', 7)));
+  await expect(api.log(key, tail)).rejects.toMatchObject({ status: 429 });
+  await expect(api.log(key, tail)).rejects.toThrow('Missing permission: get pods/log in namespace arc.');
+  expect(server.received[0]?.url).toBe(
+    '/api/v1/namespaces/arc/pods/arc-0/log?container=a%26b&previous=true&tailLines=2&limitBytes=9&timestamps=true',
+  );
+});
+
 test('a write is retried only after 429, and an eviction never', async () => {
   const { api } = connect([429, 503, 429, 200], { 'retry-after': '1' });
   await expect(api.patch(pods, key, {})).rejects.toMatchObject({ status: 503 });

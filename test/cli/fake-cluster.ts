@@ -23,6 +23,8 @@ interface Cluster {
   readonly podStatuses?: Readonly<Record<number, object>>;
   /** The labels by which the StatefulSet selects its pods. */
   readonly labels?: Readonly<Record<string, string>>;
+  /** By pod, as the kubelet serves them. */
+  readonly logs?: Readonly<Record<string, string>>;
   /** The node of every pod. */
   readonly nodeName?: string;
   readonly hasPvcs?: boolean;
@@ -89,6 +91,7 @@ export async function fakeCluster(cluster: Cluster) {
     list: async (resource: Resource) => read('list', resource),
     find: async (resource: Resource, { name }: { name: string }) =>
       read('get', resource).find((each) => each.metadata.name === name),
+    log: async ({ name }: { name: string }) => Buffer.from(cluster.logs?.[name] ?? ''),
     get: async () => Promise.reject(new Error('no PVC is read')),
   };
   const ports = await Promise.all(pods.map(serve));

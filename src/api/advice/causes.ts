@@ -52,5 +52,22 @@ const reportCauses = [
   'CauseUnknown',
 ] as const;
 
+/** Causes that the plugin finds in a store's log. */
+const logCauses = [
+  'BadSetting',
+  'DiskFull',
+  'MemberRemoved',
+  'VolumeDamaged',
+  'VolumeEmpty',
+  'OtherCluster',
+  'OtherNamespace',
+  'DuplicateName',
+  'PeerUnreachable',
+  'PeerUnresolved',
+] as const;
+
 /** Why a finding exists: one of these, or else the reason of its condition, member or pod. */
-export type Cause = Reason | (typeof memberCauses | typeof guardCauses | typeof reportCauses)[number];
+export type Cause =
+  | Reason
+  | (typeof logCauses)[number]
+  | (typeof memberCauses | typeof guardCauses | typeof reportCauses)[number];

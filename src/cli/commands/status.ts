@@ -5,6 +5,7 @@ import { projectSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import { deletionGuardOf } from '../check/deletion-guard.ts';
 import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
@@ -13,6 +14,8 @@ import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { storeArgumentsOf } from '../io/repeated-flags.ts';
+import { viaRaftCluster, viaStatefulSets } from '../io/steps.ts';
+import { withLogs } from '../logs/logs.ts';
 import { withNetwork } from '../network/network.ts';
 import { withEverySet } from '../report/access-advice.ts';
 import { dataOf } from '../report/data.ts';
@@ -65,8 +68,10 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   session.terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags, scaling });
   const { members, ...managed } = await managedBy(session, [...inspection.snapshot.sets.keys()]);
+  const { snapshot, context, given } = inspection;
+  const site = { snapshot, settings: context.settings, via: viaStatefulSets(given) };
   const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
-  const found = await withNetwork(session, queried, inspection.snapshot);
+  const found = await withLogs(session, await withNetwork(session, queried, snapshot), site);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
     await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
@@ -115,8 +120,10 @@ async function fromRaftCluster(session: Session, name: string): Promise<Report> 
   const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
   const snapshot = snapshotOf(namespace, sets, pods);
   const stored = await withNetwork(session, reportFromRaftCluster(cluster, snapshot), snapshot);
+  const given = storeArgumentsOf(cluster.spec);
+  const site = { snapshot, settings: settingsOf(namespace, cluster.spec), via: viaRaftCluster(given) };
   const report = withDeletingPvcs(
-    withRemovalAdvice(stored, storeArgumentsOf(cluster.spec), 'RaftCluster'),
+    withRemovalAdvice(await withLogs(session, stored, site), given, 'RaftCluster'),
     deleting,
     pods,
   );

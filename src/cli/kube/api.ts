@@ -30,6 +30,16 @@ export interface Permission {
   readonly namespace?: string | undefined;
 }
 
+export interface LogTail {
+  readonly container: string;
+  /** Of the run before the latest restart. */
+  readonly previous: boolean;
+  readonly tailLines: number;
+  readonly limitBytes: number;
+  /** Milliseconds. */
+  readonly timeout: number;
+}
+
 /** The API server denied a request. */
 export class Forbidden extends CommandError {
   /** `denial` is the server's message, if the cause is not a missing permission. */
@@ -172,6 +182,24 @@ export class Api {
     await this.#client.evict({ ...key, uid }, { timeout }).catch((error: unknown) => {
       throw translateError(error, { verb: 'create', resource: pods, subresource: 'eviction', ...key });
     });
+  }
+
+  /** The end of a container's log, each line after its timestamp. Never retried, because a report can do without it. */
+  async log({ namespace, name }: Required<ObjectKey>, { timeout, ...tail }: LogTail): Promise<Uint8Array> {
+    const fields = Object.entries({ ...tail, timestamps: true });
+    const query = new URLSearchParams(fields.map(([key, value]): [string, string] => [key, String(value)]));
+    const { body } = await this.#transport
+      .send({
+        what: 'GET pods/log',
+        method: 'GET',
+        path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(name)}/log?${query.toString()}`,
+        headers: { accept: '*/*' },
+        timeout: Math.min(this.#timeout, timeout),
+      })
+      .catch((error: unknown) => {
+        throw translateError(error, { verb: 'get', resource: pods, subresource: 'log', namespace });
+      });
+    return body;
   }
 
   /** Such as `v1.34.1-eks-1`. */

@@ -14,6 +14,7 @@ import type { Site } from './site.ts';
 export const rules = {
   statefulSets: { apiGroups: ['apps'], resources: ['statefulsets'], verbs: ['get', 'list'] },
   pods: { apiGroups: [''], resources: ['pods'], verbs: ['list'] },
+  logs: { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] },
   portForward: { apiGroups: [''], resources: ['pods/portforward'], verbs: ['get', 'create'] },
   secrets: { apiGroups: [''], resources: ['secrets', 'configmaps'], verbs: ['get'] },
   services: { apiGroups: [''], resources: ['services'], verbs: ['get'] },

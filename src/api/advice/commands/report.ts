@@ -72,6 +72,9 @@ export const reportCommands = {
   ),
 
   BackUpDeletingPvcs: local<{ readonly pvcs: readonly string[] }>('Reads', described),
+  CheckPeers: local<{ readonly pods: readonly string[] }>('Reads', described),
+  CorrectSettings: local<{ readonly pods: readonly string[] }>('Changes', described),
+  EnlargeVolumes: local<{ readonly pods: readonly string[] }>('Changes', described),
   NameLeaderStatefulSet: local<object>('Reads', described),
   RenewCertificate: local<object>('Changes', described),
   ReturnDeadPods: local<{ readonly pods: readonly string[] }>('Changes', described),

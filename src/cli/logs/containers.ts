@@ -1,0 +1,65 @@
+/** The store's own container in each pod, and whose log may say why the store is not healthy. */
+import type { Command } from '../../api/advice/command.ts';
+import type * as k8s from '../../kube/models.ts';
+import { desiredPodsOf } from '../../membership/model/observation.ts';
+import type { Settings } from '../../membership/model/settings.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { at, listAt, textAt } from '../kube/api.ts';
+import type { Pod, Snapshot } from '../kube/snapshot.ts';
+import { responds } from '../report/members.ts';
+import { podFailure } from '../report/pod-failure.ts';
+import type { Report } from '../report/report.ts';
+import type { Peer } from './logged-cause.ts';
+
+export interface StoreContainer extends Peer {
+  /** Absent if its log can say nothing, as before its first start or on a lost node. */
+  readonly run?: ContainerRun;
+}
+
+export interface ContainerRun {
+  /** The container has restarted since, or waits to. */
+  readonly isPrevious: boolean;
+  /** The command that shows this run. */
+  readonly log: Command<'ShowContainerLog'>;
+  /** Absent while the run continues. */
+  readonly exit?: { readonly code: number; readonly at: number | undefined };
+}
+
+/** One for each desired pod. */
+export function storeContainers({ namespace, sets, pods }: Snapshot, settings: Settings): readonly StoreContainer[] {
+  return [...sets.values()].flatMap(desiredPodsOf).map((name) => {
+    const pod = pods.get(name);
+    const down = { name, ip: textAt(pod?.status, 'podIP'), runsSince: undefined };
+    const status = pod && !pod.terminating ? statusOf(pod, settings.adminPort) : undefined;
+    const container = textAt(status, 'name');
+    if (container === undefined) return down;
+    const failure = podFailure(pod, settings);
+    const log = { kind: 'ShowContainerLog', namespace, pod: name, container, isPrevious: false } as const;
+    if (!failure) {
+      const runsSince = parseTime(textAt(status, 'state', 'running', 'startedAt') ?? '');
+      return runsSince === undefined ? down : { ...down, runsSince, run: { log, isPrevious: false } };
+    }
+    const isPrevious = at(status, 'state', 'terminated') === undefined;
+    const exit = at(status, isPrevious ? 'lastState' : 'state', 'terminated');
+    const { details } = failure;
+    const hasCrashed = details?.kind === 'ShowContainerLog' && details.container === container;
+    // Kubernetes has the cause of any other failure.
+    if (!hasCrashed || exit === undefined || at(exit, 'reason') === 'OOMKilled') return down;
+    const ended = { code: Number(at(exit, 'exitCode')), at: parseTime(textAt(exit, 'finishedAt') ?? '') };
+    return { ...down, run: { log: details, isPrevious, exit: ended } };
+  });
+}
+
+/** If no container declares the port, the first is taken for the store, as `kubectl logs` does. */
+function statusOf({ spec, status }: Pod, adminPort: number): k8s.ContainerStatus | undefined {
+  const all = listAt(spec, 'containers');
+  const server = all.find((each) => listAt(each, 'ports').some((port) => at(port, 'containerPort') === adminPort));
+  return listAt(status, 'containerStatuses').find((each) => at(each, 'name') === at(server ?? all[0], 'name'));
+}
+
+/** It has crashed, or runs and does not work. If no member responds, a Ready pod may only be out of the plugin's reach. */
+export function isFailing({ name, run }: StoreContainer, { members }: Report, { pods }: Snapshot): boolean {
+  const member = members.find(({ pod }) => pod === name);
+  if (member?.state === 'live') return run !== undefined && member.replicaProblem !== undefined;
+  return run !== undefined && (run.exit !== undefined || pods.get(name)?.ready !== true || members.some(responds));
+}

@@ -1,0 +1,87 @@
+import { flagRules, rulesFor } from '../common/log.ts';
+import type { LogFormat } from '../common/log.ts';
+
+/** etcd 3.5 to 3.7, with the default JSON log. */
+export const etcdLog: LogFormat = {
+  wordsOf,
+  start: /^info Running: /,
+  rules: [
+    ...flagRules,
+    ...rulesFor(
+      'BadSetting',
+      'fatal',
+      /^warn (failed to verify flags: invalid value ")(?:[^"\\]|\\.)*(" for ETCD_[A-Z\d_]{1,63}):/d,
+      /^warn (failed to verify flags: --[a-z-]{1,63}).*()/d,
+      /^warn (failed to verify flags: ).*()/d,
+      /^fatal (conflicting environment variable is shadowed by corresponding command-line flag ).*( ETCD_[A-Z\d_]{1,63})$/d,
+    ),
+    ...rulesFor(
+      'DiskFull',
+      'fatal',
+      /^(?:fatal|panic) ([A-Za-z ]{1,63}: )(?:.*: )?([a-z]{1,16} \/[\w./-]{0,40})\S*(: no space left on device)$/d,
+    ),
+    ...rulesFor(
+      'MemberRemoved',
+      'fatal',
+      /^warn (server error: the member has been permanently removed from the cluster)$/d,
+    ),
+    ...rulesFor(
+      'VolumeDamaged',
+      'fatal',
+      /^panic (failed to open database: invalid database)$/d,
+      /^(panic: cannot use none as id)$/d,
+      /^fatal ([A-Za-z ]{1,63}: )(?:.*: )?(walpb: crc mismatch)/d,
+    ),
+    // A copy that reaches the original fails as if it had lost data.
+    ...rulesFor(
+      'OtherNamespace',
+      'lasting',
+      /^info (starting an etcd server: https?:\/\/)(?<peer>[a-z\d.-]{1,128}):\d+$/d,
+      /^info (added remote peer: https?:\/\/)(?<peer>[a-z\d.-]{1,128}):\d+$/d,
+    ),
+    ...rulesFor(
+      'VolumeEmpty',
+      'fatal',
+      /^fatal (discovery failed: member [\da-f]{1,16} has already been bootstrapped)$/d,
+      /^panic (tocommit\(\d{1,20}\) is out of range \[lastIndex\(0\)\])/d,
+    ),
+    ...rulesFor('VolumeDamaged', 'fatal', /^panic (tocommit\(\d{1,20}\) is out of range \[lastIndex\(\d{1,20}\)\])/d),
+    ...rulesFor(
+      'OtherCluster',
+      'repeated',
+      /^warn (request cluster ID mismatch)$/d,
+      /^warn (request sent was ignored by remote peer due to cluster ID mismatch)/d,
+    ),
+    ...rulesFor(
+      'PeerUnreachable',
+      'repeated',
+      /^warn (prober detected unhealthy status: dial tcp \[?)(?<peer>[\da-f.:]{1,45})(\]?:\d{1,5}: i\/o timeout)$/d,
+    ),
+    ...rulesFor(
+      'PeerUnresolved',
+      'repeated',
+      /^warn prober detected unhealthy status: (dial tcp: lookup )(?<peer>[a-z\d.-]{1,128})(?: on \S+)?(: no such host)$/d,
+    ),
+  ],
+};
+
+/** The first of these that an entry has says what its message is about. */
+const subjects = ['error', 'environment-variable', 'initial-advertise-peer-urls', 'remote-peer-urls'];
+
+/** Flag errors and Go's panics are not JSON. */
+function wordsOf(line: string): string {
+  const entry = entryOf(line);
+  if (!entry) return line;
+  const subject = subjects.flatMap((key) => entry.get(key)).find((value) => typeof value === 'string');
+  const [level, words] = [entry.get('level'), entry.get('msg')];
+  if (typeof level !== 'string' || typeof words !== 'string') return '';
+  return subject === undefined ? `${level} ${words}` : `${level} ${words}: ${subject}`;
+}
+
+function entryOf(line: string): ReadonlyMap<string, unknown> | undefined {
+  try {
+    return line.startsWith('{') ? new Map(Object.entries(Object(JSON.parse(line)))) : undefined;
+  } catch {
+    return undefined;
+  }
+}

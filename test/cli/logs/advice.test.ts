@@ -1,0 +1,215 @@
+import { describe, expect, test } from '@jest/globals';
+
+import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
+import { Forbidden } from '../../../src/cli/kube/api.ts';
+import type { LogTail } from '../../../src/cli/kube/api.ts';
+import type { Session } from '../../../src/cli/kube/session.ts';
+import { withLogs } from '../../../src/cli/logs/logs.ts';
+import { dataOf } from '../../../src/cli/report/data.ts';
+import type { ReportData } from '../../../src/cli/report/data.ts';
+import { screenText } from '../../../src/cli/report/screen.ts';
+import { reportText } from '../../../src/cli/report/text.ts';
+import { KubeError } from '../../../src/kube/kube-error.ts';
+import { pods } from '../../../src/kube/resource.ts';
+import { settingsOf } from '../../../src/membership/model/settings.ts';
+import { SECRET } from '../../stores/logs/recorder/server.ts';
+import { recorded } from '../../stores/logs/recordings.ts';
+import type { Recording } from '../../stores/logs/recordings.ts';
+import { BrokenStore } from '../broken-store.ts';
+import { screen } from '../screen.ts';
+
+type Kind = Parameters<BrokenStore['reportOn']>[0];
+
+const iso = (wall: number) => new Date(wall).toISOString();
+
+function etcd(name: string): Recording {
+  const recording = recorded('etcd-3.7', name);
+  return { ...recording, log: recording.log.replaceAll('.demo.', '.db.') };
+}
+
+function crashed({ end, exitCode }: Recording, reason = 'Error') {
+  const terminated = { exitCode, reason, startedAt: iso(end - 1000), finishedAt: iso(end) };
+  const container = { name: 'store', restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } } };
+  return { phase: 'Running', podIP: '10.0.0.1', containerStatuses: [{ ...container, lastState: { terminated } }] };
+}
+
+function running(pod: string, since: number) {
+  const containerStatuses = [{ name: 'store', state: { running: { startedAt: iso(since) } } }];
+  return { phase: 'Running', podIP: `10.0.0.1${pod.at(-1)}`, containerStatuses };
+}
+
+/** Its last `count` pods fail as in the recording. The others have run for a day. */
+function storeWith(recording: Recording, count = 1, replicas = 3): BrokenStore {
+  const store = new BrokenStore({ type: 'Etcd', sets: { etcd: replicas } });
+  if (count > replicas / 2) store.world.leader(undefined);
+  for (const [index, pod] of store.pods.entries()) {
+    store.run(pod, running(pod, recording.end - 86_400_000));
+    if (index >= count) continue;
+    if (recording.exitCode === undefined) store.fail(pod, 'timeout', 'no response');
+    else store.stop(pod, crashed(recording));
+  }
+  return store;
+}
+
+async function printed(store: BrokenStore, kind: Kind, { log, end }: Recording, logOf = (_pod: string) => log) {
+  const requests: (LogTail & { pod: string })[] = [];
+  const read = async ({ name }: { name: string }, tail: LogTail) => {
+    requests.push({ pod: name, ...tail });
+    return Buffer.from(logOf(name));
+  };
+  const session = { api: { log: read }, clock: { now: () => ({ wall: end }) } } as unknown as Session;
+  const settings = settingsOf(
+    'db',
+    raftClusterSpec.parse({ store: { type: 'Etcd' }, members: [{ statefulSet: 'etcd' }] }),
+  );
+  const before = store.reportOn(kind);
+  const report = await withLogs(session, before, { snapshot: store.snapshot(), settings, via: undefined });
+  const [brief, json, wide] = [screen({ isTTY: true, env: { NO_COLOR: '1', TERM: 'dumb' } }), screen(), screen()];
+  brief.terminal.print(screenText(report, 0, (lines) => brief.terminal.fits(lines)));
+  json.terminal.printData(dataOf(report), 'json');
+  wide.terminal.print(reportText(report, 0));
+  const all = brief.written.out + json.written.out + wide.written.out;
+  expect([report.verdict, report.summary]).toEqual([before.verdict, before.summary]);
+  expect(brief.written.out.split('\n').length).toBeLessThanOrEqual(24);
+  expect(all).not.toContain(SECRET);
+  const data = JSON.parse(json.written.out) as ReportData;
+  return { ...data, all, requests, isUnchanged: report === before, screen: brief.written.out.replaceAll(/\s+/g, ' ') };
+}
+
+describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator'] as const)('in a %s', (kind) => {
+  describe.each([1, 2, 3])('with %d of three pods down', (count) => {
+    test.each([
+      ['bad-url', 'BadSetting', 'CorrectSettings', 'invalid value "…" for flag -listen-client-urls'],
+      [
+        'full-disk',
+        'DiskFull',
+        'EnlargeVolumes',
+        'failed to commit tx: write /data/etcd/member/snap/db: no space left on device',
+      ],
+    ])('%s is quoted, and never leads to a replacement', async (name, cause, first, line) => {
+      const output = await printed(storeWith(etcd(name), count), kind, etcd(name));
+      expect(output.findings.find((each) => each.cause === cause)?.evidence).toMatchObject([{ text: line }]);
+      expect(output.screen).toContain(line);
+      expect([output.nextStep?.cause, output.nextStep?.steps[0]?.kind]).toEqual([cause, first]);
+      expect(output.all).not.toMatch(/--replace|member remove|may have lost its volume/);
+    });
+  });
+
+  test.each(['copy', 'copy-without-volumes'])('a restored %s is not taken for lost data', async (name) => {
+    const output = await printed(storeWith(etcd(name), 3), kind, etcd(name));
+    expect(output.screen).toMatch(/another namespace: .*http:\/\/etcd-\d\.etcd\.original\.svc/);
+    expect(output.nextStep?.cause).toBe('OtherNamespace');
+    expect(output.all).not.toMatch(/--replace|member remove|VolumeEmpty|VolumeDamaged/);
+  });
+
+  test('damage on a majority is quoted, and adds no step', async () => {
+    const recording = etcd('damaged-database');
+    const [output, without] = [
+      await printed(storeWith(recording, 2), kind, recording),
+      await printed(storeWith(recording, 2), kind, recording, () => ''),
+    ];
+    expect(output.screen).toContain('failed to open database: invalid database');
+    expect(output.nextStep).toEqual(without.nextStep);
+    expect(output.all).not.toContain('--replace');
+  });
+});
+
+describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
+  test.each([
+    ['damaged-database', 'VolumeDamaged'],
+    ['empty-volume', 'VolumeEmpty'],
+    ['removed', 'MemberRemoved'],
+  ])('%s leads to the preview of a replacement, without a condition', async (name, cause) => {
+    const output = await printed(storeWith(etcd(name)), kind, etcd(name));
+    expect(output.findings.map((each) => each.cause)).toContain(cause);
+    expect(output.nextStep?.steps.map((each) => [each.kind, each.condition])).toEqual([
+      ['PreviewReplacement', undefined],
+    ]);
+    expect(output.all).not.toContain('If its log');
+    const risky = output.findings.flatMap(({ steps }) => steps).filter(({ risk }) => risk !== 'Reads');
+    expect(risky.filter(({ condition }) => condition === undefined)).toEqual([]);
+  });
+
+  test('a blocked peer port is named beside peers that have run for long', async () => {
+    const recording = etcd('blocked-restarted');
+    const { screen: shown } = await printed(storeWith(recording), kind, recording);
+    expect(shown).toMatch(/etcd-2: Its log shows that it cannot reach etcd-[01]: .*:2380: i\/o timeout/);
+  });
+});
+
+describe('an unreachable peer', () => {
+  const recording = etcd('blocked-restarted');
+
+  test.each<[string, (store: BrokenStore, pod: string) => void]>([
+    ['is down', (store, pod) => store.stop(pod, crashed(etcd('killed')))],
+    ['has just started', (store, pod) => store.run(pod, running(pod, recording.end - 20_000))],
+    ['has another address now', (store, pod) => store.run(pod, { ...running(pod, 0), podIP: '10.9.9.9' })],
+  ])('is no cause if it %s', async (_, change) => {
+    const store = storeWith(recording, 1, 5);
+    change(store, 'etcd-1');
+    const { findings, requests } = await printed(store, 'StatefulSet', recording, (pod) =>
+      pod === 'etcd-4' ? recording.log.replaceAll('10.0.0.10', '10.0.0.11') : '',
+    );
+    expect(requests.map(({ pod }) => pod)).toContain('etcd-4');
+    expect(findings.map(({ cause }) => cause)).not.toContain('PeerUnreachable');
+  });
+
+  test('is a cause while it runs', async () => {
+    const log = recording.log.replaceAll('10.0.0.10', '10.0.0.11');
+    const { findings } = await printed(storeWith(recording, 1, 5), 'StatefulSet', recording, () => log);
+    expect(findings.map(({ cause }) => cause)).toContain('PeerUnreachable');
+  });
+
+  test('is found in the log of the leader, if its own has nothing', async () => {
+    const log = recording.log.replaceAll('10.0.0.11', '10.0.0.12');
+    const output = await printed(storeWith(recording), 'StatefulSet', recording, (pod) =>
+      pod === 'etcd-2' ? '' : log,
+    );
+    expect(output.screen).toMatch(/etcd-2: The log of etcd-[01] shows that it cannot reach etcd-2/);
+  });
+});
+
+test('a store with a leader of its own may span namespaces', async () => {
+  const recording = etcd('copy-without-volumes');
+  const { findings } = await printed(storeWith(recording), 'StatefulSet', recording);
+  expect(findings.map(({ cause }) => cause)).toContain('VolumeEmpty');
+});
+
+describe('requests', () => {
+  const recording = etcd('bad-url');
+
+  test('are bounded, and only for the containers that fail', async () => {
+    const one = await printed(storeWith(recording), 'RaftCluster', recording);
+    expect(one.requests).toMatchObject([
+      { pod: 'etcd-2', container: 'store', tailLines: 200, limitBytes: 2 ** 19, timeout: 5000 },
+    ]);
+    expect((await printed(storeWith(recording, 7, 7), 'RaftCluster', recording)).requests).toHaveLength(5);
+  });
+
+  test('are not sent for a healthy store, or a container that ran out of memory', async () => {
+    const store = storeWith(recording, 0);
+    expect((await printed(store, 'RaftCluster', recording)).requests).toEqual([]);
+    store.stop('etcd-2', crashed(recording, 'OOMKilled'));
+    expect((await printed(store, 'RaftCluster', recording)).requests).toEqual([]);
+  });
+
+  test.each([
+    ['is not recognised', `${iso(recording.end)} the password is ${SECRET}\n`],
+    ['is cut off', recording.log.padEnd(2 ** 19, '\n')],
+  ])('change nothing if the log %s', async (_, log) => {
+    expect((await printed(storeWith(recording), 'RaftCluster', recording, () => log)).isUnchanged).toBe(true);
+  });
+
+  test.each([
+    [
+      new Forbidden({ verb: 'get', resource: pods, subresource: 'log', namespace: 'db' }),
+      'Missing permission: get pods/log in namespace db.',
+    ],
+    [new KubeError('timeout', 'GET pods/log: timed out'), 'GET pods/log: timed out.'],
+  ])('that fail are named once: %s', async (error, reason) => {
+    const output = await printed(storeWith(recording, 2), 'RaftCluster', recording, () => {
+      throw error;
+    });
+    expect(output.screen).toContain(`etcd-0, etcd-1, etcd-2: Could not read the log. ${reason}`);
+  });
+});

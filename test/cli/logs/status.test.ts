@@ -1,0 +1,31 @@
+import { expect, test } from '@jest/globals';
+
+import { status } from '../../../src/cli/commands/status.ts';
+import { recorded } from '../../stores/logs/recordings.ts';
+import { etcdContainer, fakeCluster } from '../fake-cluster.ts';
+
+test('status quotes the log of the store’s container beside a sidecar, and keeps its verdict', async () => {
+  const { log, end, exitCode } = recorded('etcd-3.7', 'unknown-flag');
+  const terminated = { exitCode, reason: 'Error', finishedAt: new Date(end).toISOString() };
+  const containerStatuses = [
+    { name: 'proxy', ready: true, state: { running: {} } },
+    { name: 'etcd', restartCount: 3, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated } },
+  ];
+  const run = async (logs: Record<string, string>) => {
+    const { session, written } = await fakeCluster({
+      containers: [
+        { name: 'proxy', image: 'proxy' },
+        { ...etcdContainer, ports: [{ containerPort: 2379 }] },
+      ],
+      pods: [() => [502, '']],
+      podStatuses: { 0: { phase: 'Running', podIP: '127.0.0.1', containerStatuses } },
+      logs,
+    });
+    return { verdict: await status(session, { kind: 'StatefulSet', names: ['db'] }, {}), text: written.out };
+  };
+  const [quoted, silent] = [await run({ 'db-0': log }), await run({})];
+  expect(quoted.text).toContain('db-0: Its log shows a bad setting: flag provided but not defined: -root-password.');
+  expect(quoted.text).toContain('kubectl logs -n demo db-0 -c etcd');
+  expect(silent.text).not.toContain('Its log');
+  expect(quoted.verdict).toBe(silent.verdict);
+});
