@@ -5,7 +5,7 @@ import { Nats, OLD_NATS } from '../stores/nats.ts';
 import type { StoreName } from '../stores/store.ts';
 import type { Subject } from '../subject.ts';
 import type { Failure, Remedy, Scenario } from './cell.ts';
-import { CRASH_LOOP, podNamed } from './pods.ts';
+import { CRASH_LOOP, NO_REPLACEMENT, podNamed } from './pods.ts';
 
 const NO_OLD_VERSION = {
   etcd: 'An older etcd exits on newer data, which is bad-upgrade.',
@@ -38,6 +38,8 @@ export const changeFailures: Readonly<Record<string, Failure>> = {
     cause: [podNamed(2), CRASH_LOOP],
     alerts: ['RaftClusterNoFaultTolerance'],
   }),
+  'restored-copy': (store) =>
+    store === 'nats' ? restoredCopy : { notApplicable: 'The log recorder has the copies of the other stores.' },
   'bad-rollback': (store) => (store === 'nats' ? natsRollback : { notApplicable: NO_OLD_VERSION[store] }),
 };
 
@@ -55,6 +57,7 @@ function removed(store: StoreName, ordinal: 0 | 1): Scenario {
     canWrite: true,
     disablesVoter: true,
     cause: [podNamed(ordinal), /not a member|not list it as a member|removed/],
+    pluginCause: store === 'etcd' ? [/shows that its member was removed: .*permanently removed/] : [],
     alerts: ['RaftClusterMemberMissing'],
     // NATS refuses a removed server for five minutes.
     ...(store === 'nats' && { delay: 300 }),
@@ -82,6 +85,24 @@ function release(template: Template): Omit<Scenario, 'cause' | 'alerts'> {
     disablesVoter: true,
     remedy: revert,
   };
+}
+
+/** The store is what a restore into another namespace leaves: its routes name the pods of the original. */
+const restoredCopy: Scenario = {
+  setup: { probe: 'cluster' },
+  fail: (subject) => routeTo(subject, 'original'),
+  canWrite: false,
+  disablesVoter: true,
+  cause: [],
+  pluginCause: [/shows an address in another namespace: .*nats-headless\.original\.svc/, NO_REPLACEMENT],
+  alerts: ['RaftClusterQuorumLost', 'RaftClusterStateUnknown'],
+  remedy: { title: 'correct the routes', advice: /restored copy/, apply: (subject) => routeTo(subject, undefined) },
+};
+
+async function routeTo(subject: Subject, namespace: string | undefined): Promise<void> {
+  subject.storeAs(Nats).routeNamespace = namespace;
+  await subject.twin.recommit();
+  await subject.lose(subject.twin.store.voters);
 }
 
 /** Every server goes back to a version that takes a stream with a newer feature offline. */

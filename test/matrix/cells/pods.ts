@@ -1,5 +1,6 @@
 /** Pods that crash, stay Pending or hang. */
 import type { PodFailure } from '../../twins/history.ts';
+import type { StoreName } from '../stores/store.ts';
 import type { Subject } from '../subject.ts';
 import type { Failure, Scenario } from './cell.ts';
 
@@ -10,9 +11,18 @@ const ORDINALS = { minority: [1], majority: [0, 1] };
 
 export const CRASH_LOOP = /crash-?loop/i;
 
+export const NO_REPLACEMENT = /^(?!.*(--replace|lost its volume))/;
+
+/** As the plugin quotes them, without the value. */
+const TYPO_LINES = {
+  etcd: /invalid value "…" for ETCD_SNAPSHOT_COUNT/,
+  vault: /unknown log level: …/,
+  nats: /\.conf:\d+:\d+: interface conversion: …/,
+};
+
 export const podFailures: Readonly<Record<string, Failure>> = {
-  'minority-crashed': () => crashed('minority'),
-  'majority-crashed': () => crashed('majority'),
+  'minority-crashed': (store) => crashed('minority', store),
+  'majority-crashed': (store) => crashed('majority', store),
   'minority-pending': () => pending('minority'),
   'majority-pending': () => pending('majority'),
   // Without a probe, a pod that hangs stays Ready.
@@ -28,10 +38,11 @@ export function podNamed(ordinal: number): RegExp {
 }
 
 /** A typo in a ConfigMap, which these pods read when they next start. */
-function crashed(share: Share): Scenario {
+function crashed(share: Share, store: StoreName): Scenario {
   const failure = (subject: Subject): PodFailure => ({ kind: 'badConfig', pods: subject.pods(ORDINALS[share]) });
   return {
     ...consequences(share, CRASH_LOOP),
+    pluginCause: store === 'arc' ? [] : [/shows a bad setting/, TYPO_LINES[store], NO_REPLACEMENT, /^(?!.*typo)/],
     fail: (subject) => subject.tick({ do: 'fail', failure: failure(subject) }),
     remedy: {
       title: 'fix the ConfigMap',

@@ -2,15 +2,16 @@
 import { globSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { SmallVolume } from '../small-volume.ts';
 import { Etcd } from '../stores/etcd.ts';
 import { Nats } from '../stores/nats.ts';
 import type { StoreName } from '../stores/store.ts';
 import type { Subject } from '../subject.ts';
 import type { Failure, Scenario } from './cell.ts';
-import { CRASH_LOOP, podNamed } from './pods.ts';
+import { CRASH_LOOP, NO_REPLACEMENT, podNamed } from './pods.ts';
 
 export const storageFailures: Readonly<Record<string, Failure>> = {
-  'full-disk': fullDisk,
+  'full-disk': (store) => (store === 'etcd' ? fullTmpfs() : fullDisk(store)),
   'quota-reached': (store) => {
     if (store === 'etcd') return etcdQuota;
     return store === 'nats' ? natsQuota : { notApplicable: 'It has no storage limit of its own.' };
@@ -39,6 +40,24 @@ function fullDisk(store: StoreName): Scenario {
       advice: /\b(logs|disk|storage)\b/,
       apply: (subject) => subject.setDiskFull(subject.pods([1]), false),
     },
+  };
+}
+
+/** A file size limit would also stop the log, in which etcd names the cause. */
+function fullTmpfs(): Scenario {
+  let volume: SmallVolume | undefined;
+  return {
+    ...fullDisk('etcd'),
+    fail: async (subject) => {
+      volume = await SmallVolume.under(subject, subject.twin.store.voters[1]);
+      volume.fill();
+      await subject.require('a large write', async () => {
+        await subject.storeAs(Etcd).grow(await subject.leader());
+        return true;
+      });
+    },
+    pluginCause: [/shows a full disk: .*no space left on device/, NO_REPLACEMENT],
+    remedy: { title: 'enlarge the volume', advice: /Enlarge the volume/, apply: async () => volume?.free() },
   };
 }
 
@@ -84,13 +103,20 @@ const natsQuota: Scenario = {
   },
 };
 
+const DAMAGE_LINES = {
+  etcd: /failed to open database: invalid database/,
+  vault: /Error initializing storage of type raft: .*invalid database/,
+  nats: /Can't start JetStream/,
+};
+
 /** Of the first pod, which cannot be scaled away, and which some charts let start a new cluster. */
-function damagedDatabase(): Scenario {
+function damagedDatabase(store: StoreName): Scenario {
   return {
     fail: damage,
     canWrite: true,
     disablesVoter: true,
     cause: [podNamed(0), CRASH_LOOP],
+    pluginCause: store === 'arc' ? [] : [/shows damaged/, DAMAGE_LINES[store], /^(?!.*If its log)/],
     alerts: ['RaftClusterNoFaultTolerance'],
   };
 }

@@ -35,6 +35,7 @@ export class Nats extends NatsStore implements MatrixStore {
   /** A change of these takes effect with the next commit. */
   image: string = NATS_IMAGE;
   maxFileStore: number;
+  routeNamespace: string | undefined;
   readonly #site: Site;
   readonly #options: StoreOptions;
 
@@ -50,7 +51,12 @@ export class Nats extends NatsStore implements MatrixStore {
   override manifests(): readonly Manifest[] {
     const { tls } = this.#options;
     const own = super
-      .manifests({ maxFileStore: this.maxFileStore, isReloadable: true, ...(tls && { tls: 'client' }) })
+      .manifests({
+        maxFileStore: this.maxFileStore,
+        routeNamespace: this.routeNamespace,
+        isReloadable: true,
+        ...(tls && { tls: 'client' }),
+      })
       .map((each) => withContainer(each, (container) => ({ ...container, image: this.image })));
     return tls ? this.certificates.addTo(own, this.#site.namespace) : own;
   }
