@@ -25,9 +25,9 @@ export async function natsShortCopy(scene: Scene): Promise<void> {
   store.data.keepWriting(await store.data.add({ name: 'BUSY', on: [0, 1, 3] }));
   await allCopiesAreFull(store, ledger);
   await shorten(scene, store, ledger);
-  const fuller = /has messages that arc-0 lacks.*ORDERS\/LEDGER/s;
+  const fuller = /has\s+messages\s+that\s+arc-0\s+lacks.*ORDERS\/LEDGER/s;
 
-  await site.expectRefused('arc-1', /has messages that arc-0 lacks/);
+  await site.expectRefused('arc-1', fuller);
   await previewUntil('kubectl raft restart sts/arc --yes', env, 1, fuller);
   await user.planReplicas(3);
   await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /Cannot move ORDERS\/LEDGER: arc-0 lacks/ });
