@@ -98,6 +98,7 @@ test.each<[string, { state?: string; cause?: string; pod?: object; role?: string
   ['cannot join a leader', { cause: 'VaultUninitialized' }, true],
   ['has been silent since it started', { cause: 'PodSilent' }, true],
   ['exits, and logs a peer that it cannot resolve', { cause: 'PeerUnresolved', pod: { startedAt: undefined } }, true],
+  ['takes a stream offline', { cause: 'StreamsOffline' }, true],
   ['is live', { state: 'live' }, false],
   ['is sealed', { state: 'sealed' }, false],
   ['has a known cause', { cause: 'MarkedRemoved' }, false],

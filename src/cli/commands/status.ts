@@ -71,7 +71,7 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const { snapshot, context, given } = inspection;
   const site = { snapshot, settings: context.settings, via: viaStatefulSets(given) };
   const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
-  const found = await withLogs(session, await withNetwork(session, queried, snapshot), site);
+  const found = await withNetwork(session, await withLogs(session, queried, site), snapshot);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
     await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
@@ -119,11 +119,11 @@ async function fromRaftCluster(session: Session, name: string): Promise<Report> 
   const sets = found.flatMap((set) => (set ? projectSet(set) : []));
   const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
   const snapshot = snapshotOf(namespace, sets, pods);
-  const stored = await withNetwork(session, reportFromRaftCluster(cluster, snapshot), snapshot);
   const given = storeArgumentsOf(cluster.spec);
   const site = { snapshot, settings: settingsOf(namespace, cluster.spec), via: viaRaftCluster(given) };
+  const stored = await withLogs(session, reportFromRaftCluster(cluster, snapshot), site);
   const report = withDeletingPvcs(
-    withRemovalAdvice(await withLogs(session, stored, site), given, 'RaftCluster'),
+    withRemovalAdvice(await withNetwork(session, stored, snapshot), given, 'RaftCluster'),
     deleting,
     pods,
   );

@@ -52,14 +52,12 @@ function findingOf(first: Explained, pods: readonly string[], report: Report, vi
   const { shows, steps } = remedies[cause];
   const whose = pods.length === 1 && witness === first.pod ? 'Its log' : `The log of ${witness}`;
   const line = evidence(`the log of ${witness}`, quotation);
-  const isOfNetwork = cause === 'PeerUnreachable' || cause === 'PeerUnresolved';
-  // A Service or a policy that is at fault says more than the line. So does the finding on a conflict between clusters.
-  const isSecondary = isOfNetwork && report.findings.some(({ source }) => source === 'Network');
-  const source = isSecondary || cause === 'OtherCluster' ? 'Pod' : 'Container';
+  // The finding on a conflict between clusters says more than the line.
+  const source = cause === 'OtherCluster' ? 'Pod' : 'Container';
   return {
     ...found(source, cause, text`${whose} shows ${shows(peer)}: ${line}.`, ...pods),
     label: someOf(pods),
-    steps: isSecondary ? [] : steps({ ...first, pods, report }).map((each) => ({ ...each, via })),
+    steps: steps({ ...first, pods, report }).map((each) => ({ ...each, via })),
   };
 }
 

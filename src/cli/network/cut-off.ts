@@ -17,7 +17,9 @@ const symptoms: ReadonlySet<string> = new Set([
   'PodUnread',
   'QuorumLost',
   'QuorumUncertain',
+  'Starting',
   'StatusOutdated',
+  'StreamsOffline',
   'Unreachable',
   'ViewsDisagree',
 ]);

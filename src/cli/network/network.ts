@@ -11,7 +11,10 @@ import { checkPolicies } from './policies.ts';
 import { nameUse } from './service-names.ts';
 import { checkServices } from './services.ts';
 
-/** Changes no verdict. A fault is the cause only of pods that nothing else explains, and otherwise a remark. */
+/**
+ * Changes no verdict. A fault is the cause only of pods that nothing else explains, and otherwise a remark, so the report must
+ * already have what the logs show.
+ */
 export async function withNetwork({ api, clock }: Session, report: Report, snapshot: Snapshot): Promise<Report> {
   const peers = peersOf(report, snapshot);
   if (report.verdict === 'healthy' || peers.pods.length === 0) return report;
