@@ -124,7 +124,8 @@ export function describeOnDelete(rolling: RolloutContext): Draft | undefined {
   if (!next) return sentences(state, adviseUnheld(rolling));
   const { step, hold = firstFailure(evictionChecks, step, rolling) } = next;
   const { namespace } = settings;
-  if (hold?.kind === 'budget' && rolling.context.raft.voters.length < 3) {
+  // Without a quorum, no voters are known.
+  if (hold?.kind === 'budget' && rolling.desiredBudget && rolling.context.raft.voters.length < 3) {
     const patch = stepOf(
       { kind: 'UseRollingUpdate', namespace, statefulSet: step.set.name },
       { lead: 'To accept an outage, use RollingUpdate', form: 'parentheses', tail: ', and then bypass the guard.' },

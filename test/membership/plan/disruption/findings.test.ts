@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { withoutPvc } from '../../storage.ts';
-import { after, all, evictionIn, guarded, rolling, updated } from './guarded.ts';
+import { after, all, evictionIn, guarded, rolling, stop, updated } from './guarded.ts';
 import type { Guarded } from './guarded.ts';
 
 function findingOf({ world }: Guarded) {
@@ -38,6 +38,14 @@ test('with OnDelete, the restart is a step although the budget is open', () => {
   guard.settle();
   expect(findingOf(guard)?.cause).toBe('EvictionsAllowed');
   expect(kindsOf(guard)).toEqual(['RestartOutdated']);
+});
+
+test('with OnDelete, an outage is not taken for a store without a spare voter', () => {
+  const guard = rolling(3, { strategy: 'OnDelete' });
+  for (const pod of all) stop(guard.world, pod);
+  evictionIn(guard);
+  expect(kindsOf(guard)).toContain('RestartOutdated');
+  expect(kindsOf(guard)).not.toContain('UseRollingUpdate');
 });
 
 test('with OnDelete, what holds the next pod follows the restart', () => {
