@@ -6,9 +6,10 @@ import { desiredPodsOf } from '../../../model/observation.ts';
 import { joiningPods, neededForQuorum } from '../budget/desired-budget.ts';
 import { votingSets } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
-import { setInRollout } from '../budget/outdated-pods.ts';
+import { isOutdated, setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import type { Hold } from '../rollout/hold.ts';
+import { isOutsideQuorum } from '../rollout/pod-health.ts';
 import type { RolloutContext } from '../rollout/pod-health.ts';
 import { stopRule } from '../rollout/stop-rule.ts';
 import type { Restart } from './request.ts';
@@ -19,7 +20,7 @@ export function refusalOf(
   rolling: RolloutContext,
   restart: Restart,
 ): Pick<Hold, 'message' | 'isAcceptable'> | undefined {
-  const rollout = otherRollout(rolling, restart);
+  const rollout = otherRollout(steps, rolling, restart);
   if (rollout !== undefined) return { message: rollout };
   if (steps.length === 0) return undefined;
   const hold = lastingHold(steps, rolling);
@@ -28,9 +29,16 @@ export function refusalOf(
   return message === undefined ? undefined : { message };
 }
 
-function otherRollout(guarded: GuardContext, { isRepair }: Restart): Explanation | undefined {
-  const set = setInRollout(guarded);
+function otherRollout(
+  steps: readonly RolloutStep[],
+  rolling: RolloutContext,
+  { isRepair }: Restart,
+): Explanation | undefined {
+  const set = setInRollout(rolling);
   if (!set || isRepair === true) return undefined;
+  // A rollout waits for a pod that hangs on the current template, and never replaces it.
+  const isAwaited = (step: RolloutStep) => !isOutdated(step.pod, step.set) && isOutsideQuorum(step.pod, rolling);
+  if (rolling.isOnePod && steps.every(isAwaited)) return undefined;
   return text`StatefulSet ${set.name} is in a rollout. ${symptom({ kind: 'RolloutInProgress', statefulSet: set.name })}`;
 }
 

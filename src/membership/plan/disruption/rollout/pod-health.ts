@@ -100,6 +100,11 @@ export function isBroken({ name }: PodFacts, rolling: RolloutContext): boolean {
   return severityOf(name, rolling) > severity.healthy;
 }
 
+/** A quorum is verified, and the pod is no live member of it. */
+export function isOutsideQuorum({ name }: PodFacts, rolling: RolloutContext): boolean {
+  return rolling.verifiedCluster !== undefined && severityOf(name, rolling) >= severity.notLive;
+}
+
 /** Since when the pod has failed at least as badly as now, in monotonic milliseconds. Undefined if it is not known to fail. */
 export function failingSinceOf(pod: PodFacts, rolling: RolloutContext): number | undefined {
   return rolling.failingSince?.get(timerKey(pod, severityOf(pod.name, rolling)));

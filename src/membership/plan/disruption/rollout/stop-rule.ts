@@ -17,6 +17,7 @@ import {
   failingSinceOf,
   isBroken,
   isInSecondCluster,
+  isOutsideQuorum,
   severity,
   severityOf,
   symptomOf,
@@ -172,7 +173,7 @@ const minDuration = 30_000;
 /** A failure that would pass must not become one that lasts. */
 function failureLasts({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
   // That pod is restarted whether or not it recovers, and the quorum does not depend on it.
-  if (rolling.isOnePod && rolling.verifiedCluster && !isLive(pod.name, rolling)) return undefined;
+  if (rolling.isOnePod && isOutsideQuorum(pod, rolling)) return undefined;
   const until = (failingSinceOf(pod, rolling) ?? -Infinity) + minDuration;
   if (rolling.context.now.monotonic >= until) return undefined;
   const message = `Pod ${pod.name} ${symptomOf(pod.name, rolling)}, and may be replaced if that lasts ${minDuration / 1000}s.`;

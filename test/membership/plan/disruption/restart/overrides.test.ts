@@ -20,6 +20,17 @@ describe('without a quorum', () => {
     expect(outcome(outage(), repair)).toBe('evict arc-2-uid after 30s');
   });
 
+  test('beside a quorum, so may one pod for which the rolling update waits', () => {
+    const world = () => store(5, { revision: 'new', ...parallel }).pod('arc-1', { revision: 'new' });
+    const only = { scope: ['arc-1'] };
+    expect(outcome(world().hangs('arc-1'), only)).toBe('evict arc-1-uid after 0s');
+    const refusal = /^refused: StatefulSet arc is in a rollout/;
+    expect(outcome(world(), only)).toMatch(refusal);
+    expect(outcome(world().hangs('arc-2'), { scope: ['arc-2'] })).toMatch(refusal);
+    const two = world().pod('arc-2', { revision: 'new' }).hangs('arc-1', 'arc-2');
+    expect(outcome(two, { scope: ['arc-1', 'arc-2'] })).toMatch(refusal);
+  });
+
   test('a pod is deleted if the budget of the operator would refuse its eviction', () =>
     expect(outcome(outage(), { ...repair, ...operator({}, 3) })).toBe('delete arc-2-uid after 30s'));
 
