@@ -87,7 +87,7 @@ test('a crash loop passes only through phases that a real kubelet reported', asy
     kubelets.crash(one);
     phases.push(phase());
   }
-  const real = readRecordings()
+  const recorded = readRecordings()
     .filter((each) => each.case.startsWith('crash-loop'))
     .map(({ status }) => phaseOf(status.containerStatuses?.[0]));
   expect([new Set(phases).size, phases.filter((each) => !real.includes(each))]).toEqual([8, []]);
