@@ -18,8 +18,8 @@ export function actionsOf(
   const repairs = (step: StepData) => step.risk !== 'Reads' || isOf(FOLLOWS, step);
   const { steps = [] } = findings.slice(0, last + 1).find((each) => each.steps.some(repairs)) ?? {};
   return withSequels(steps).flatMap((group): readonly Action[] => {
-    const [{ condition, message }] = group;
-    if (namesFix.test(message)) return ['fix'];
+    const [{ condition }] = group;
+    if (group.some(({ message }) => namesFix.test(message))) return ['fix'];
     if (condition !== undefined && trueConditions?.test(condition) !== true) return [];
     const advice = firstAdvice([group], { follows: FOLLOWS });
     return advice ? [advice] : [];

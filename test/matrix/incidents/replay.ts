@@ -81,6 +81,11 @@ export class Replay {
     this.#save('screens.txt', screens.join('\n'));
     const objects = ['get', 'raft,sts,pods,pvc', '-n', subject.twin.namespace, '-o', 'json'];
     this.#save('objects.json', (await subject.cluster.bed.kubectl(objects)).stdout);
+    const { bed, view } = subject.cluster;
+    for (const { metadata, status } of view.pods(subject.twin.namespace)) {
+      const { namespace = '', name, uid = '' } = metadata;
+      if (status?.containerStatuses?.[0]?.restartCount) this.#save(`${name}.log`, bed.podLog(namespace, name, uid));
+    }
     return JSON.parse(json.text) as ReportData;
   }
 
