@@ -171,7 +171,10 @@ test('neither is read for a healthy store', async () => {
 test('a store with quorum and no Ready pod is not healthy', async () => {
   const { verdict, summary, nextStep } = await reportOn({ pods: [etcd] });
   expect([verdict, summary]).toEqual(['findings', 'No pod is Ready.']);
-  expect(nextStep).toMatchObject({ cause: 'NoPodReady', steps: [{ kind: 'DescribePod' }] });
+  expect(nextStep).toMatchObject({
+    cause: 'NoPodReady',
+    steps: [{ kind: 'DescribePod' }, { kind: 'EditPodTemplate' }],
+  });
 });
 
 test.each<[Given, string]>([

@@ -20,7 +20,14 @@ test('a store with quorum and no Ready pod is not Ready after 30 s, and says wha
   expect(ready(world.after(29_000))?.reason).toBe('Healthy');
   expect(ready(world.after(2000))).toMatchObject({ status: 'False', reason: 'NoPodReady' });
   expect(world.status.findings).toMatchObject([
-    { source: 'Serving', cause: 'NoPodReady', steps: [{ kind: 'DescribePod', pods: ['arc-0'] }] },
+    {
+      source: 'Serving',
+      cause: 'NoPodReady',
+      steps: [
+        { kind: 'DescribePod', pods: ['arc-0'] },
+        { kind: 'EditPodTemplate', statefulSet: 'arc' },
+      ],
+    },
   ]);
   expect(world.status.conditions?.map(({ type }) => type)).not.toContain('Stalled');
   expect(ready(world.pod('arc-2', { ready: true }))?.reason).toBe('Healthy');

@@ -7,6 +7,7 @@ import type { PodFacts } from '../../model/observation.ts';
 import { quorumSince, wasUnserved } from '../../model/stored-conditions.ts';
 import type { Context } from '../../state/context.ts';
 import { ordinalIn } from '../../views/responses.ts';
+import { setNameOf } from '../pods/not-running.ts';
 import type { Reported } from './results.ts';
 import { storeAlarm } from './store-alarm.ts';
 
@@ -23,10 +24,19 @@ export function noPodReady(context: Context): Reported<Message> | undefined {
     { kind: 'DescribePod', namespace: settings.namespace, pods: [pod] },
     { lead: `To see why ${pod} is not Ready, run` },
   );
+  const correct = step(
+    { kind: 'EditPodTemplate', statefulSet: setNameOf(pod) },
+    {
+      condition: 'If it shows a failing probe',
+      lead: 'correct the readiness probe, which should check only its own pod',
+      isSequel: true,
+    },
+  );
   const message = sentences(
     `The store has quorum, but no pod of StatefulSet ${someOf(votingSets(context))} is Ready, so a Service sends no client there.`,
     traits.client === 'etcdctl' && 'A probe that logs in fails if the PVCs are older than its password.',
     describe,
+    correct,
   );
   return { status: 'False', reason: 'NoPodReady', message };
 }
