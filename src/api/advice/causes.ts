@@ -25,6 +25,8 @@ const guardCauses = ['ControllerAsleep', 'OnlySeed'] as const;
 const reportCauses = [
   'StatusOutdated',
   'PvcDeleting',
+  'PvcNotMounted',
+  'PodIpsChanged',
   'PodDown',
   'PodUnread',
   'PodStaysOutside',
@@ -56,6 +58,8 @@ const reportCauses = [
 const logCauses = [
   'BadSetting',
   'DiskFull',
+  'VolumeUnwritable',
+  'StartScriptFails',
   'MemberRemoved',
   'VolumeDamaged',
   'VolumeEmpty',

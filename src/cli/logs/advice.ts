@@ -25,7 +25,13 @@ export interface Explained extends LoggedCause {
 /** A new member on an empty volume is the repair. */
 const needsReplacement: ReadonlySet<LogCause> = new Set(['MemberRemoved', 'VolumeDamaged', 'VolumeEmpty']);
 /** The pod's data is not the problem, or a replacement would change the members of another store. */
-const rulesOutReplacement: ReadonlySet<LogCause> = new Set(['BadSetting', 'DiskFull', 'OtherNamespace']);
+const rulesOutReplacement: ReadonlySet<LogCause> = new Set([
+  'BadSetting',
+  'DiskFull',
+  'VolumeUnwritable',
+  'StartScriptFails',
+  'OtherNamespace',
+]);
 
 /** One finding for each cause, with the line of its first pod. */
 export function withLogAdvice(report: Report, explained: readonly Explained[], via: Step['via']): Report {

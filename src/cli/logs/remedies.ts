@@ -26,6 +26,14 @@ const leftToOthers = () => [];
 export const remedies: Readonly<Record<LogCause, Remedy>> = {
   BadSetting: { shows: () => 'a bad setting', steps: badSettingSteps },
   DiskFull: { shows: () => 'a full disk', steps: fullDiskSteps },
+  VolumeUnwritable: {
+    shows: () => 'that it may not write to its volume',
+    steps: correct("Set securityContext.fsGroup to the group of the image's user, or change the owner of the volume"),
+  },
+  StartScriptFails: {
+    shows: () => 'that its start script has no valid member ID',
+    steps: correct("Keep the volume, and write the member's ID to the script's file (member_id in Bitnami's image)"),
+  },
   MemberRemoved: { shows: () => 'that its member was removed', steps: leftToOthers },
   VolumeDamaged: { shows: () => 'damaged or outdated data', steps: leftToOthers },
   VolumeEmpty: { shows: () => 'an empty data directory', steps: leftToOthers },
@@ -59,6 +67,13 @@ export const remedies: Readonly<Record<LogCause, Remedy>> = {
 
 function check(lead: string): Remedy['steps'] {
   return ({ pods }) => [step({ kind: 'CheckPeers', pods }, { lead })];
+}
+
+function correct(lead: string): Remedy['steps'] {
+  return ({ pods, run }) => [
+    step({ kind: 'CorrectSettings', pods }, { lead }),
+    step(run.log, { lead: 'For the whole error, run' }),
+  ];
 }
 
 function copySteps(condition: string, lead: string): Remedy['steps'] {

@@ -4,6 +4,8 @@ import { parseTime } from '../../ports/wall-time.ts';
 export type LogCause =
   | 'BadSetting'
   | 'DiskFull'
+  | 'VolumeUnwritable'
+  | 'StartScriptFails'
   | 'MemberRemoved'
   | 'VolumeDamaged'
   | 'VolumeEmpty'

@@ -7,6 +7,8 @@ export const etcdLog: LogFormat = {
   start: /^info Running: /,
   rules: [
     ...flagRules,
+    // This is etcdctl, before the server starts.
+    ...rulesFor('StartScriptFails', 'fatal', /^(Error: bad member ID arg) /d),
     ...rulesFor(
       'BadSetting',
       'fatal',

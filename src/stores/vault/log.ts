@@ -28,6 +28,11 @@ export const vaultLog: LogFormat = {
       'lasting',
       /^\[ERROR\] core: (shutting down core: |failed to join raft cluster: )error="(node has been removed from the HA cluster)/d,
     ),
+    ...rulesFor(
+      'VolumeUnwritable',
+      'fatal',
+      /^(Error initializing storage of type raft: )(?:.*: )?([a-z]{1,16} \/[\w./-]{0,40})\S*(: permission denied)$/d,
+    ),
     ...rulesFor('VolumeDamaged', 'fatal', /^(Error initializing storage of type raft: )(?:.*: )?(invalid database)$/d),
     ...rulesFor(
       'OtherNamespace',

@@ -15,6 +15,7 @@ import { settingsOf } from '../../../src/membership/model/settings.ts';
 import { SECRET } from '../../stores/logs/recorder/server.ts';
 import { recorded } from '../../stores/logs/recordings.ts';
 import type { Recording } from '../../stores/logs/recordings.ts';
+import { replayed } from '../../stores/logs/replayed.ts';
 import { BrokenStore } from '../broken-store.ts';
 import { screen } from '../screen.ts';
 
@@ -93,6 +94,12 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
       expect([output.nextStep?.cause, output.nextStep?.steps[0]?.kind]).toEqual([cause, first]);
       expect(output.all).not.toMatch(/--replace|member remove|may have lost its volume/);
     });
+  });
+
+  test('a start script that fails is not taken for lost data', async () => {
+    const output = await printed(storeWith(replayed.StartScriptFails), kind, replayed.StartScriptFails);
+    expect(output.nextStep?.cause).toBe('StartScriptFails');
+    expect(output.all).not.toMatch(/--replace|member remove|may have lost its volume/);
   });
 
   test.each(['copy', 'copy-without-volumes'])('a restored %s is not taken for lost data', async (name) => {

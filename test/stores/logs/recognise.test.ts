@@ -11,6 +11,7 @@ import { expectedCause } from './expected.ts';
 import { SECRET } from './recorder/server.ts';
 import { causeOf, readRecordings, recorded } from './recordings.ts';
 import type { Recording } from './recordings.ts';
+import { replayed } from './replayed.ts';
 
 const recordings = readRecordings();
 const seeded = { seed: 86, numRuns: 100 };
@@ -34,9 +35,13 @@ test.each(['Etcd', 'Nats', 'Vault'] as const)('every version of %s is recorded, 
   const format = logFormats[type];
   expect(new Set(own.map(({ server }) => server)).size).toBe(stores[type].versions.servers.length);
   const unseen = format?.rules.filter((rule) =>
-    own.every((run) => matchesIn(run, { ...format, rules: [rule] }).length === 0),
+    [...own, ...Object.values(replayed)].every((run) => matchesIn(run, { ...format, rules: [rule] }).length === 0),
   );
   expect(unseen?.map(({ pattern }) => pattern.source)).toEqual([]);
+});
+
+test.each(Object.entries(replayed))('%s is recognised in the log of a replayed incident', (cause, recording) => {
+  expect(causeOf(recording)?.cause).toBe(cause);
 });
 
 function followedBy(recording: Recording, line: string): Recording {

@@ -1,0 +1,28 @@
+/** The last lines of pods in test/matrix/incidents, by their causes. Paths are those of the charts. */
+import type { Recording } from './recordings.ts';
+
+const end = Date.UTC(2027, 0);
+const logOf = (line: string) => `${new Date(end).toISOString()} ${line}\n`;
+
+export const replayed = {
+  StartScriptFails: {
+    type: 'Etcd',
+    server: 'etcd-3.7',
+    name: 'etcd-empty-id-file',
+    pod: 'etcd-2',
+    log: logOf('Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax), expecting ID in Hex'),
+    end,
+    exitCode: 128,
+  },
+  VolumeUnwritable: {
+    type: 'Vault',
+    server: 'vault-2.0.1',
+    name: 'vault-volume-owner',
+    pod: 'vault-0',
+    log: logOf(
+      'Error initializing storage of type raft: error parsing config: open /vault/data/node-id: permission denied',
+    ),
+    end,
+    exitCode: 1,
+  },
+} satisfies Record<string, Recording>;
