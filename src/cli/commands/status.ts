@@ -32,6 +32,7 @@ import type { Report } from '../report/report.ts';
 import { screenText } from '../report/screen.ts';
 import { withWaiting } from '../report/waiting.ts';
 import type { Session } from '../kube/session.ts';
+import { withSetup } from '../setup/setup.ts';
 import { statusReplace } from './status-replace.ts';
 import type { ReplaceFlags } from './status-replace.ts';
 
@@ -71,7 +72,7 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const { snapshot, context, given } = inspection;
   const site = { snapshot, settings: context.settings, via: viaStatefulSets(given) };
   const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
-  const found = await withNetwork(session, await withLogs(session, queried, site), snapshot);
+  const found = await withNetwork(session, await withLogs(session, withSetup(queried, snapshot), site), snapshot);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
     await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
@@ -121,7 +122,7 @@ async function fromRaftCluster(session: Session, name: string): Promise<Report> 
   const snapshot = snapshotOf(namespace, sets, pods);
   const given = storeArgumentsOf(cluster.spec);
   const site = { snapshot, settings: settingsOf(namespace, cluster.spec), via: viaRaftCluster(given) };
-  const stored = await withLogs(session, reportFromRaftCluster(cluster, snapshot), site);
+  const stored = await withLogs(session, withSetup(reportFromRaftCluster(cluster, snapshot), snapshot), site);
   const report = withDeletingPvcs(
     withRemovalAdvice(await withNetwork(session, stored, snapshot), given, 'RaftCluster'),
     deleting,

@@ -29,6 +29,7 @@ import { streamFindings } from './replicas.ts';
 import { conditionOf } from './report.ts';
 import type { Report } from './report.ts';
 import { findAmong, memberFinding, quoted, storedFindings } from './stored-findings.ts';
+import { unsealFindings } from './vault-setup.ts';
 import { conclude, faultsIn, toleranceGain, verdictOf } from './verdict.ts';
 
 export interface StoredCluster {
@@ -75,6 +76,7 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     ...ofMembers,
     ...failures.look,
     ...ownAdvice(cluster, members, namespace),
+    ...unsealFindings(spec.store.type, [...sealedPods, ...sealedMembers(members)], snapshot),
     ...stored.filter((finding) => !isKnownSource(finding)),
   ];
   const remarks = [
@@ -96,6 +98,10 @@ export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot
     operation,
     removals: (status.removals ?? []).slice(-shownRemovals).toReversed(),
   };
+}
+
+function sealedMembers(members: readonly MemberReport[]): readonly string[] {
+  return members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []));
 }
 
 /** The pods that are missing have findings of their own. */

@@ -7,6 +7,7 @@ import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { stores } from '../../api/stores.ts';
+import type { StoreType } from '../../api/stores.ts';
 import { someOf } from '../../api/text.ts';
 import { podsWithoutLiveMember } from '../../membership/checks/anonymous-checks.ts';
 import type { Member, ReadResult } from '../../membership/model/evidence.ts';
@@ -15,6 +16,8 @@ import { servers } from '../../controller/observe/servers.ts';
 import { profiles } from '../discover/stores.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { storeWords, withoutLogin } from '../io/repeated-flags.ts';
+import { serverPods } from '../kube/server-pods.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
 import { found, orNoStep } from './findings.ts';
 
 function policyOf(identityPath: string): readonly string[] {
@@ -58,17 +61,28 @@ export function startFindings(inspection: Inspection): readonly Finding[] {
   if (profiles[inspection.discovered.group[0].type].identityPath === undefined) return [];
   const sealed = podsWhere(inspection, (result) => result.kind === 'failed' && result.failure === 'sealed');
   const empty = podsWhere(inspection, (result) => result.kind === 'notClustered' && result.usesRaft === undefined);
-  const unseal = sealed.slice(0, 1).map((pod) => {
-    const command = { kind: 'UnsealVault', ...cliIn(pod, inspection) } as const;
-    return text`${step(command, { lead: 'Unseal each sealed pod:', form: 'bare', tail: '' })}`;
-  });
   const start = empty
     .slice(0, 1)
     .flatMap((pod) => initAdvice(pod, empty, inspection) ?? joinAdvice(pod, inspection) ?? []);
   return [
-    ...unseal.map((message) => found('Access', 'VaultSealed', message, ...sealed)),
+    ...sealed.slice(0, 1).map((pod) => sealedFinding(cliIn(pod, inspection), sealed)),
     ...start.map((message) => found('Access', 'VaultUninitialized', message, ...empty)),
   ];
+}
+
+/** How to unseal the pods that the operator reports as sealed. */
+export function unsealFindings(store: StoreType, sealed: readonly string[], snapshot: Snapshot): readonly Finding[] {
+  const pods = serverPods(store, snapshot).filter(({ pod }) => sealed.includes(pod.name));
+  const names = pods.map(({ pod }) => pod.name);
+  const site = { namespace: snapshot.namespace, program: servers[store].program };
+  return pods
+    .slice(0, 1)
+    .map(({ pod, server }) => sealedFinding({ ...site, pod: pod.name, container: server.name }, names));
+}
+
+function sealedFinding(cli: VaultCli, pods: readonly string[]): Finding {
+  const unseal = step({ kind: 'UnsealVault', ...cli }, { lead: 'Unseal each sealed pod:', form: 'bare', tail: '' });
+  return found('Access', 'VaultSealed', text`${unseal}`, ...pods);
 }
 
 /** A pod that did not respond may hold the data, and initializing another would start a second cluster. */
