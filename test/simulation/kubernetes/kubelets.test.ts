@@ -90,7 +90,8 @@ test('a crash loop passes only through phases that a real kubelet reported', asy
   const recorded = readRecordings()
     .filter((each) => each.case.startsWith('crash-loop'))
     .map(({ status }) => phaseOf(status.containerStatuses?.[0]));
-  expect([new Set(phases).size, phases.filter((each) => !real.includes(each))]).toEqual([8, []]);
+  const real = new Set(recorded);
+  expect([new Set(phases).size, phases.filter((each) => !real.has(each))]).toEqual([8, []]);
 });
 
 test('a deletion sends SIGTERM, then SIGKILL, then removes the object', async () => {
