@@ -63,7 +63,7 @@ export interface LogMatch {
 const recent = 30_000;
 /** A longer line is none of those that are known, and is not searched. */
 const maxLineLength = 8192;
-/** The container was told to stop, as after a failed liveness probe. */
+/** The container was signalled to stop, as after a failed liveness probe. */
 const stopped: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
 
 /** The known lines that still held at the end of the run: in the order of the rules, and then the newest first. */

@@ -1,12 +1,12 @@
 /**
- * Plays every case on real nodes, and compares what the kubelet reports with `recorded.jsonl`. With `--update`, it rewrites
+ * Runs every case on real nodes, and compares what the kubelet reports with `recorded.jsonl`. With `--update`, it rewrites
  * that file instead. The last line of output is `N passed, N failed`.
  */
 import { parseArgs } from 'node:util';
 import { cases } from './cases.ts';
 import { differences } from './phases.ts';
 import { stageOn, startRecordingCluster } from './real-nodes.ts';
-import { playAll } from './record.ts';
+import { runAll } from './record.ts';
 import { readRecordings, recordingOf, writeRecordings } from './recordings.ts';
 
 /** Milliseconds. */
@@ -14,11 +14,11 @@ const TIMEOUT = 600_000;
 
 const { values } = parseArgs({ options: { update: { type: 'boolean', default: false } } });
 const cluster = await startRecordingCluster(console.log);
-const played = await playAll(cases, await stageOn(cluster, AbortSignal.timeout(TIMEOUT)));
+const run = await runAll(cases, await stageOn(cluster, AbortSignal.timeout(TIMEOUT)));
 await cluster.stop();
 
 const committed = values.update ? undefined : readRecordings();
-const results = [...played].map(([name, { versions, failure }]) => {
+const results = [...run].map(([name, { versions, failure }]) => {
   const recording = recordingOf(name, versions);
   const changes = committed ? differences(name, recording, committed) : [];
   return { name, recording, faults: failure === undefined ? changes : [failure, ...changes] };

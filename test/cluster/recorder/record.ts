@@ -15,7 +15,7 @@ export interface Version {
   readonly pod: WatchedPod;
 }
 
-export interface Played {
+export interface Recorded {
   readonly versions: readonly Version[];
   /** Why the case did not reach its last step. */
   readonly failure?: string;
@@ -30,7 +30,7 @@ interface History {
 export interface Stage {
   readonly kube: KubeClient;
   readonly namespace: string;
-  readonly nodeOf: (played: Case) => string;
+  readonly nodeOf: (run: Case) => string;
   readonly loseNode: () => Promise<void>;
   /** Ends the cases that have not finished. */
   readonly signal: AbortSignal;
@@ -39,8 +39,8 @@ export interface Stage {
 /** Milliseconds. */
 const STEP_TIMEOUT = 240_000;
 
-/** Plays all cases at once. A node is lost only when its other cases have ended. */
-export async function playAll(cases: Readonly<Record<string, Case>>, stage: Stage): Promise<Map<string, Played>> {
+/** Runs all cases at once. A node is lost only when its other cases have ended. */
+export async function runAll(cases: Readonly<Record<string, Case>>, stage: Stage): Promise<Map<string, Recorded>> {
   const histories = new Map<string, History>();
   const historyOf = (name: string): History => {
     const history = histories.get(name) ?? { versions: [], isGone: false };
@@ -57,9 +57,9 @@ export async function playAll(cases: Readonly<Record<string, Case>>, stage: Stag
   const beforeLoss: Promise<unknown>[] = [];
   const loseNode = () => Promise.all(beforeLoss).then(stage.loseNode);
   const playing = Object.entries(cases).map(async ([name, each]) => {
-    const played = play(name, each, historyOf(name), { ...stage, loseNode });
-    if (each.isOnSecondNode && !each.steps.includes('loseNode')) beforeLoss.push(played);
-    return [name, await played] as const;
+    const run = runCase(name, each, historyOf(name), { ...stage, loseNode });
+    if (each.isOnSecondNode && !each.steps.includes('loseNode')) beforeLoss.push(run);
+    return [name, await run] as const;
   });
   const results = await Promise.all(playing);
   watching.abort();
@@ -68,15 +68,15 @@ export async function playAll(cases: Readonly<Record<string, Case>>, stage: Stag
 }
 
 /** Creates the case's pod, follows its steps, and returns every version of the pod up to the last step. */
-async function play(name: string, played: Case, history: History, stage: Stage): Promise<Played> {
+async function runCase(name: string, run: Case, history: History, stage: Stage): Promise<Recorded> {
   const { kube, namespace, signal } = stage;
   const { versions } = history;
   const until = (what: string, holds: () => boolean) =>
     waitUntil(what, { timeout: STEP_TIMEOUT, interval: 250, signal }, holds);
   let reached = 0;
   try {
-    await kube.create(manifestOf(name, namespace, played, stage.nodeOf(played)));
-    for (const [index, step] of played.steps.entries()) {
+    await kube.create(manifestOf(name, namespace, run, stage.nodeOf(run)));
+    for (const [index, step] of run.steps.entries()) {
       if (step === 'delete') await kube.delete({ apiVersion: 'v1', kind: 'Pod', namespace, name });
       else if (step === 'evict') await kube.evict(namespace, name);
       else if (step === 'loseNode') await stage.loseNode();
