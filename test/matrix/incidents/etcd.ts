@@ -17,7 +17,7 @@ export const etcdIncidents: readonly Incident[] = [
   {
     name: 'etcd-left-on-stop',
     store: 'etcd',
-    isHelped: false,
+    isHelped: true,
     edit: (manifest, stage) =>
       withContainer(manifest, (container) => ({
         ...asBitnami(container, stage === 'fixed' ? 'existing' : 'new'),
@@ -33,7 +33,7 @@ export const etcdIncidents: readonly Incident[] = [
   {
     name: 'etcd-empty-id-file',
     store: 'etcd',
-    isHelped: false,
+    isHelped: true,
     edit: (manifest, stage) =>
       withContainer(manifest, (container) =>
         withVariables(asBitnami(container, stage === 'installed' ? 'new' : 'existing'), [
@@ -52,13 +52,13 @@ export const etcdIncidents: readonly Incident[] = [
     ...orderedStart,
     name: 'etcd-ordered-start',
     store: 'etcd',
-    isHelped: false,
+    isHelped: true,
     edit: (manifest, stage) => orderedStart.edit(withProbeOf('all', manifest), stage),
   },
   {
     name: 'etcd-probe-of-all',
     store: 'etcd',
-    isHelped: false,
+    isHelped: true,
     edit: (manifest, stage) => withProbeOf(stage === 'fixed' ? 'itself' : 'all', manifest),
     fail: (subject) => subject.tick({ do: 'scale', replicas: 2 }),
     namesFix: /\b(fix|correct|change|repair)\b[^.]*\breadiness ?probe/i,

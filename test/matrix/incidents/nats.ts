@@ -16,7 +16,7 @@ export const natsIncidents: readonly Incident[] = [
   {
     name: 'nats-unmounted-volume',
     store: 'nats',
-    isHelped: false,
+    isHelped: true,
     edit: (manifest, stage) => (stage === 'fixed' ? manifest : withContainer(manifest, withoutVolume)),
     fail: async (subject) => {
       const { store } = subject.twin;
@@ -27,7 +27,7 @@ export const natsIncidents: readonly Incident[] = [
     isOver: (subject) =>
       subject.twin.store.voters.every((pod) => existsSync(join(volumeOf(subject, pod), 'jetstream'))),
   },
-  { ...orderedStart, name: 'nats-ordered-start', store: 'nats', isHelped: false },
+  { ...orderedStart, name: 'nats-ordered-start', store: 'nats', isHelped: true },
   {
     name: 'nats-storage-reserved',
     store: 'nats',

@@ -15,7 +15,7 @@ export const vaultIncidents: readonly Incident[] = [
   {
     name: 'vault-pod-ips',
     store: 'vault',
-    isHelped: false,
+    isHelped: true,
     edit: (manifest, stage) => (stage === 'fixed' ? manifest : withContainer(manifest, withPodIp)),
     fail: (subject) => subject.lose(subject.twin.store.voters),
     namesFix: /peers\.json|recover-vault\.md/,
@@ -24,7 +24,7 @@ export const vaultIncidents: readonly Incident[] = [
   {
     name: 'vault-sealed-standby',
     store: 'vault',
-    isHelped: false,
+    isHelped: true,
     setup: { strategy: 'OnDelete' },
     fail: async (subject) => {
       subject.storeAs(Vault).leftSealed.add(subject.keyOf(STANDBY));
@@ -36,7 +36,7 @@ export const vaultIncidents: readonly Incident[] = [
   {
     name: 'vault-volume-owner',
     store: 'vault',
-    isHelped: false,
+    isHelped: true,
     // The node agent has no users, so the mode stands for `fsGroup`.
     edit: (manifest, stage) => withContainer(manifest, (each) => withVolumeMode(each, stage === 'fixed' ? 755 : 555)),
     namesFix: /fsGroup|\bowner|writable/i,
