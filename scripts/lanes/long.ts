@@ -62,7 +62,7 @@ const bedParts: readonly Part[] = [
   {
     name: 'matrix',
     description: 'Failures of real etcd, Vault and NATS, and of Arc: the status, alerts, screens and repairs',
-    steps: [failureMatrix('.'), rewordedMatrix('.')],
+    steps: [failureMatrix('.'), rewordedMatrix('.'), real(suite('public incidents', 'test/matrix/incidents/main.ts'))],
   },
   {
     name: 'replace',

@@ -2,7 +2,7 @@
 
 export const IMAGE = 'local.test/busybox:1';
 /** Nothing listens there, and the pull never leaves the node's network namespace. */
-export const MISSING_IMAGE = '127.0.0.1:1/missing:1';
+const MISSING_IMAGE = '127.0.0.1:1/missing:1';
 export const APPLETS = ['sh', 'sleep', 'httpd', 'mkdir', 'rm', 'wc', 'dd', 'kill', 'touch'];
 
 /** What a container does. Fields other than `script` replace those of its spec. */

@@ -9,7 +9,7 @@ import { RAFT_CLUSTERS, readyOf } from './store.ts';
 import type { RaftCluster } from './store.ts';
 
 /** The operations whose pods are recorded too. */
-export const replayed = ['install', 'wake', 'outage'] as const;
+const replayed = ['install', 'wake', 'outage'] as const;
 
 /** Of these objects, only the fields with these names are kept, at any depth. */
 const FIELDS = `
