@@ -15,6 +15,8 @@ describe('a new store touches only its folder, the table, the list of drivers an
     'src/api/stores.ts',
     'src/stores/drivers.ts',
     'src/cli/discover/stores.ts',
+    'src/cli/logs/logged-cause.ts',
+    'src/cli/network/peer-ports.ts',
     'src/cli/replace/procedures.ts',
     'src/cli/replace/etcd.ts',
     'src/controller/observe/servers.ts',

@@ -21,6 +21,8 @@ export const etcdLog: LogFormat = {
       'DiskFull',
       'fatal',
       /^(?:fatal|panic) ([A-Za-z ]{1,63}: )(?:.*: )?([a-z]{1,16} \/[\w./-]{0,40})\S*(: no space left on device)$/d,
+      // It cannot repair the torn write that the full disk caused.
+      /^fatal (failed to read WAL, cannot be repaired: no space left on device)$/d,
     ),
     ...rulesFor(
       'MemberRemoved',

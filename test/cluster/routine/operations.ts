@@ -12,7 +12,8 @@ const SLOW = 110_000;
 const PULL = 20_000;
 
 /** The operator and a quorum of every store run on the first node. The second is drained and restarted. */
-export const [STEADY, DISRUPTED] = ['node-1', 'node-2'];
+const STEADY = 'node-1';
+export const DISRUPTED = 'node-2';
 
 const guarded = { disruptionGuard: { evictions: true, rollouts: true } };
 

@@ -111,6 +111,7 @@ export const fullStatus: Change = {
       volumes: [{ name: 'pvc-1', uid: '0b9c1c7e-55a0-4d52-8a67-6a2f3c0c9d11', storage: 'ebs.csi.aws.com vol-1' }],
     },
   ],
+  coldStart: true,
   dataCheck: { voters: ['arc-reader-0'], required: ['arc-reader-0'] },
   leftovers: [{ id: 'arc-reader-5', cleanedAt: now }],
   decommissioned: ['arc-old-0'],
