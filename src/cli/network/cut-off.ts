@@ -45,6 +45,7 @@ export function cutOffPods(report: Report, pods: readonly Peer[], now: number): 
   if (staleness || known.some(({ subjects }) => subjects.length === 0)) return new Set();
   const isLeaderless = findings.some(({ source }) => source === 'QuorumLost');
   const silent = findings.filter(({ cause }) => cause === 'PodSilent');
+  const withoutLeader = findings.filter(({ cause }) => cause === 'NoLeader');
   const cutOff = pods.filter(({ name, ready, startedAt = Infinity, startingSince }) => {
     const member = members.find(({ pod }) => pod === name);
     const isAbout = ({ subjects }: Finding) => subjects.some((each) => each === name || each === member?.name);
@@ -54,8 +55,9 @@ export function cutOffPods(report: Report, pods: readonly Peer[], now: number): 
     if (member?.state === 'sealed' || known.some(isAbout)) return false;
     // A process that stops responding after it was Ready hangs.
     if (startingSince === undefined && silent.some(isAbout)) return false;
-    // A Ready pod that we cannot read may be well.
-    if (ready && (hasLeader ? member?.state === 'unknown' : !isLeaderless)) return false;
+    // A Ready pod that we cannot read may be well, unless it responds that it has no leader.
+    const isUnknown = hasLeader ? member?.state === 'unknown' : !isLeaderless && !withoutLeader.some(isAbout);
+    if (ready && isUnknown) return false;
     return now >= startedAt + joinWindow;
   });
   // Too few pods elect no leader on any network.

@@ -33,7 +33,8 @@ export function podCauses(inspection: Inspection, known: Known): readonly Report
     if (result.kind === 'view' || down.has(pod) || (explained.has(pod) && !unreached.has(pod))) continue;
     // The source names no pod, so that pods with the same error share a line.
     const error = text`${evidence('the pod', result.message)}${/[.?!]$/.test(result.message) ? '' : '.'}`;
-    causes.set(pod, found('Pod', 'PodUnread', unreached.get(pod) ?? error, pod));
+    const cause = result.kind === 'failed' && result.failure === 'leaderless' ? 'NoLeader' : 'PodUnread';
+    causes.set(pod, found('Pod', cause, unreached.get(pod) ?? error, pod));
   }
   for (const member of raft.configuration) {
     const { name, pod, state } = members.find(({ id }) => id === member.id) ?? {};

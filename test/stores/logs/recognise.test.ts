@@ -111,11 +111,6 @@ test.each([
   expect(matchesIn(exitedAfter(line), etcdLog)).toEqual([]);
 });
 
-test('etcd that restarts on a full disk after a torn write is not damaged', () => {
-  const line = { level: 'fatal', msg: 'failed to read WAL, cannot be repaired', error: 'no space left on device' };
-  expect(matchesIn(exitedAfter(JSON.stringify(line)), etcdLog)).toMatchObject([{ cause: 'DiskFull' }]);
-});
-
 test('a store that also has peers in its own namespace is no copy', () => {
   const copy = recorded('etcd-3.7', 'copy');
   const log = copy.log.replaceAll('etcd-0.etcd.original', 'etcd-0.etcd.demo');

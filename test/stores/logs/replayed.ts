@@ -1,10 +1,19 @@
-/** The last lines of pods in test/matrix/incidents, by their causes. Paths are those of the charts. */
+/** The last lines of pods in the failure matrix and its incidents, by their causes. Paths are those of the charts. */
 import type { Recording } from './recordings.ts';
 
 const end = Date.UTC(2027, 0);
 const logOf = (line: string) => `${new Date(end).toISOString()} ${line}\n`;
 
 export const replayed = {
+  DiskFull: {
+    type: 'Etcd',
+    server: 'etcd-3.7',
+    name: 'full-disk',
+    pod: 'etcd-1',
+    log: logOf('{"level":"fatal","msg":"failed to read WAL, cannot be repaired","error":"no space left on device"}'),
+    end,
+    exitCode: 1,
+  },
   StartScriptFails: {
     type: 'Etcd',
     server: 'etcd-3.7',
