@@ -11,9 +11,8 @@ import { knownSet } from './min-safe-replicas.ts';
  */
 export function describeMissingSeed(set: string, pod: string, context: Context): Explanation | undefined {
   const { facts, settings, state, raft } = context;
-  const seeds = knownSet({ set }, facts)?.seeds ?? [];
-  const [seed] = seeds;
-  if (seed === undefined || !isOwnOnlySeed(pod, seeds)) return undefined;
+  const seed = ownOnlySeed(set, pod, facts);
+  if (seed === undefined) return undefined;
   const leader = raft.configuration.find(({ id }) => id === state.leader?.view.memberId);
   if (!leader || state.leader?.pod === pod) return undefined;
   const second = leader.address.replace(/:\d+$/, '') + seed.replace(/^[^:]*/, '');
@@ -23,8 +22,10 @@ export function describeMissingSeed(set: string, pod: string, context: Context):
   return text`${describeOnlySeed(pod)} ${found}`;
 }
 
-export function isOwnOnlySeed(pod: string, seeds: readonly string[] = []): boolean {
-  return seeds.length > 0 && seeds.every((each) => each.split(/[.:]/)[0] === pod);
+/** The address of the pod, if its StatefulSet has no other seed. */
+export function ownOnlySeed(set: string, pod: string, facts: Context['facts']): string | undefined {
+  const seeds = knownSet({ set }, facts)?.seeds ?? [];
+  return seeds.every((each) => each.split(/[.:]/)[0] === pod) ? seeds[0] : undefined;
 }
 
 export function describeOnlySeed(pod: string): string {

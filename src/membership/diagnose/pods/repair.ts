@@ -5,8 +5,7 @@ import type { Step, Wording } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
-import { isOwnOnlySeed } from '../../assess/seeds.ts';
-import { knownSet } from '../../assess/min-safe-replicas.ts';
+import { ownOnlySeed } from '../../assess/seeds.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import { crashLoop, nodeLost, unschedulable } from '../../model/pod-problem.ts';
 import type { Context } from '../../state/context.ts';
@@ -107,7 +106,7 @@ export function unhangStep(hung: readonly string[], cluster: ClusterAssessment):
     (pod) => failureOf(pod, context) === 'timeout' && keepsData(pod) && wouldBeRecreated(pod, facts),
   );
   // A pod that recovers just before its deletion leaves the cluster, and its own only seed cannot rejoin. So it comes last.
-  const rejoining = restartable.filter((pod) => !isOwnOnlySeed(pod, knownSet({ set: setNameOf(pod) }, facts)?.seeds));
+  const rejoining = restartable.filter((pod) => ownOnlySeed(setNameOf(pod), pod, facts) === undefined);
   const pods = rejoining.length > 0 ? rejoining : restartable;
   const tail = '. That erases any data that is not on a PVC.';
   return pods.length > 0

@@ -48,11 +48,18 @@ test('with OnDelete, an outage is not taken for a store without a spare voter', 
   expect(kindsOf(guard)).not.toContain('UseRollingUpdate');
 });
 
-test('with OnDelete, what holds the next pod follows the restart', () => {
-  const guard = rolling(3, { strategy: 'OnDelete' });
-  guard.world.storage.set('arc-2', undefined);
+test('a waiting rollout is a finding even without a step', () => {
+  const guard = rolling(3);
   guard.settle();
-  expect(guard.condition).toContain('--outdated`. Checking the storage of pod arc-2.');
+  expect([findingOf(guard)?.cause, kindsOf(guard)]).toEqual(['RolloutWaiting', undefined]);
+});
+
+test.each([2, 3])('with OnDelete and %i voters, what holds the next pod follows the restart', (voters) => {
+  const guard = rolling(voters, { strategy: 'OnDelete' });
+  const last = `arc-${voters - 1}`;
+  guard.world.storage.set(last, undefined);
+  guard.settle();
+  expect(guard.condition).toContain(`--outdated\`. Checking the storage of pod ${last}.`);
 });
 
 test('a restarted operator keeps the finding of the guard until it has read the budgets', () => {
