@@ -24,7 +24,7 @@ export function samplesOf(kind: CommandKind, suffix = ''): readonly Command[] {
   return [false, true].map((isOn) => {
     const names: Readonly<Record<string, unknown>> = {
       ...namesWith(suffix, isOn),
-      ...(kind === 'ShowInitLog' && { values: [`init${suffix}`] }),
+      ...(['ShowInitLog', 'ShowPreviousLog'].includes(kind) && { values: [`init${suffix}`] }),
       kind,
     };
     return new Proxy(names, {
