@@ -80,7 +80,8 @@ export function goldenFileOf(id: string): string {
 
 function renderSnapshot(id: string, { table, description: whole }: Output): string {
   // The findings are the messages as data, and have their own tests in test/membership/diagnose.
-  const description = whole.replace(/^ {2}Findings:\n(?: {4}.*\n)*/m, '');
+  // A cold start depends on whether the pods were Ready before the first reconcile, and has its own tests too.
+  const description = whole.replace(/^ {2}Findings:\n(?: {4}.*\n)*/m, '').replace(/^ {2}Cold Start: +true\n/m, '');
   if (!keptWhole.has(id)) return summarizeSnapshot(table, description);
   return `$ kubectl get raft -o wide\n${table}\n\n$ kubectl describe raft\n${description}`;
 }
