@@ -50,7 +50,15 @@ export function everShown(recordings: Iterable<Threads>): ReadonlySet<string> {
 
 /** States of the real run, however brief, that no simulation has produced. */
 export function neverSimulated(real: Threads, known: ReadonlySet<string>): readonly string[] {
-  return [...everShown([real])].filter((each) => !known.has(each));
+  const modelled = [...real].map(
+    ([thread, spans]) => [thread, spans.filter((span) => !isOfEndedPod(thread, span))] as const,
+  );
+  return [...everShown([new Map(modelled)])].filter((each) => !known.has(each));
+}
+
+/** A kubelet reports the final phase of a deleted pod just before it removes it. The simulated one removes it at once. */
+function isOfEndedPod(thread: string, { state, lasted }: Span): boolean {
+  return thread.startsWith('absentee ') && state === 'NotAsked' && lasted < maxTransient;
 }
 
 /** The entries that excuse a thread's transient states from the comparison. */
