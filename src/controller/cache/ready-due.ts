@@ -1,6 +1,6 @@
 import { at, listAt } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
-import { parseTime } from '../../ports/wall-time.ts';
+import { timeOf } from './containers.ts';
 
 /** See `PodFacts.readyDueAt`. */
 export function readyDueAt(pod: k8s.Pod): number | undefined {
@@ -32,8 +32,4 @@ function firstChance(status: k8s.ContainerStatus, container: k8s.Container | und
 function waitOf(probe: k8s.Container['readinessProbe']): number {
   const periods = (at(probe, 'periodSeconds') ?? 0) * (at(probe, 'successThreshold') ?? 1);
   return ((at(probe, 'initialDelaySeconds') ?? 0) + periods) * 1000;
-}
-
-function timeOf(time: string | undefined): number | undefined {
-  return typeof time === 'string' ? parseTime(time) : undefined;
 }
