@@ -44,19 +44,15 @@ const files = {
   [`${chart}/templates/alerts.yaml`]: async () => alertsTemplate(await text('config/alerts/prometheus-rule.yaml')),
   'config/dashboard/raftcluster-operator.json': dashboard,
   [`${chart}/dashboards/raftcluster-operator.json`]: dashboard,
-  [`${chart}/README.md`]: async () =>
-    formatted(`${chart}/README.md`, chartReadme(await text(`${chart}/README.md`), await text(`${chart}/values.yaml`))),
-  'docs/concepts.md': async () =>
-    formatted('docs/concepts.md', conceptsPage(await text('docs/concepts.md'), await text(`${chart}/values.yaml`))),
-  'docs/runbooks/stalled.md': async () =>
-    formatted('docs/runbooks/stalled.md', stalledPage(await text('docs/runbooks/stalled.md'))),
-  'docs/stores/README.md': () => formatted('docs/stores/README.md', storesPage()),
-  'docs/reference/flags.md': () => formatted('docs/reference/flags.md', flagsPage()),
-  'docs/reference/api.md': () => formatted('docs/reference/api.md', apiPage(customResourceDefinition())),
-  'docs/guides/monitoring.md': async () =>
-    formatted('docs/guides/monitoring.md', monitoringPage(await text('docs/guides/monitoring.md'))),
-  'docs/reference/metrics.md': () => formatted('docs/reference/metrics.md', metricsPage()),
-  'docs/reference/reasons.md': () => formatted('docs/reference/reasons.md', reasonsPage()),
+  [`${chart}/README.md`]: async () => chartReadme(await text(`${chart}/README.md`), await text(`${chart}/values.yaml`)),
+  'docs/concepts.md': async () => conceptsPage(await text('docs/concepts.md'), await text(`${chart}/values.yaml`)),
+  'docs/runbooks/stalled.md': async () => stalledPage(await text('docs/runbooks/stalled.md')),
+  'docs/stores/README.md': async () => storesPage(),
+  'docs/reference/flags.md': async () => flagsPage(),
+  'docs/reference/api.md': async () => apiPage(customResourceDefinition()),
+  'docs/guides/monitoring.md': async () => monitoringPage(await text('docs/guides/monitoring.md')),
+  'docs/reference/metrics.md': async () => metricsPage(),
+  'docs/reference/reasons.md': async () => reasonsPage(),
   ...Object.fromEntries(versionedFiles.map((path) => [path, async () => withVersion(path, await text(path))])),
 };
 
