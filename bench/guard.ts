@@ -4,7 +4,7 @@
  *
  * node bench/guard.ts [pairs]
  */
-import { guardedLabel } from '../scripts/guard/policy.ts';
+import { guardedLabel } from '../src/policies/policy.ts';
 import { raftCluster, statefulSet, statusOf } from '../test/e2e/guard/fixture.ts';
 import type { Bed } from '../test/testbed/bed.ts';
 import { startBed } from '../test/testbed/bed.ts';

@@ -1,9 +1,9 @@
 import { stringify } from 'yaml';
 
 import { whereInstalled, withChartLinks } from './generate-chart.ts';
-import { deletionPolicyObjects } from './guard/deletion-policies.ts';
-import { guardObjects, modes } from './guard/policy.ts';
-import { rolloutPolicyObjects } from './guard/rollout-policy.ts';
+import { deletionPolicyObjects } from '../src/policies/deletion-policies.ts';
+import { guardObjects, modes } from '../src/policies/policy.ts';
+import { rolloutPolicyObjects } from '../src/policies/rollout-policy.ts';
 
 const metadata = /^metadata:\n( {2}name: \S+)\n/gm;
 
@@ -34,5 +34,5 @@ export function guardTemplate(condition: string, manifest: string): string {
 
 function manifestOf(objects: readonly object[]): string {
   const documents = objects.map((object) => stringify(object, { lineWidth: 0, aliasDuplicateObjects: false }));
-  return `# Generated from scripts/guard by \`make generate\`; do not edit.\n${documents.join('---\n')}`;
+  return `# Generated from src/policies by \`make generate\`; do not edit.\n${documents.join('---\n')}`;
 }

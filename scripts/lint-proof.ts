@@ -107,6 +107,12 @@ const folders: readonly Planted[] = [
     (folder): Planted => [`src/${folder}/x.ts`, imports('../cli/y.ts'), IMPORTS],
   ),
   ['src/main.ts', imports('./cli/y.ts'), IMPORTS],
+  ...['api', 'ports', 'http', 'membership', 'stores', 'kube', 'controller', 'page', 'telemetry', 'cli'].map(
+    (folder): Planted => [`src/${folder}/x.ts`, imports('../policies/y.ts'), IMPORTS],
+  ),
+  ['src/main.ts', imports('./policies/y.ts'), IMPORTS],
+  ['src/policies/x.ts', imports('../membership/y.ts'), IMPORTS],
+  ['src/policies/x.ts', imports('yaml'), IMPORTS],
   ['src/cli/x.ts', imports('../controller/execute/y.ts'), IMPORTS],
   ['src/cli/x.ts', imports('../controller/reconciler.ts'), IMPORTS],
 ];
@@ -131,6 +137,7 @@ const cycle: readonly Planted[] = [
 
 const allowed: readonly Planted[] = [
   ['src/api/x.ts', imports('zod'), undefined],
+  ['src/policies/x.ts', imports('../api/y.ts'), undefined],
   ['src/membership/x.ts', imports('../api/y.ts'), undefined],
   ['src/membership/views/x.ts', imports('../../ports/wall-time.ts'), undefined],
   ['src/ports/x.ts', 'export const x = [new Date(), setTimeout, Math.random()];', undefined],

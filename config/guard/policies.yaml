@@ -1,4 +1,4 @@
-# Generated from scripts/guard by `make generate`; do not edit.
+# Generated from src/policies by `make generate`; do not edit.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

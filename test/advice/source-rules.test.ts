@@ -17,7 +17,7 @@ const exceptions = [
 ];
 
 test('only the builders make commands, and no code reads our own sentences', () => {
-  const files = globSync(['src/**/*.ts', 'scripts/guard/*.ts']);
+  const files = globSync('src/**/*.ts');
   const found = files.flatMap((path) =>
     violationsIn(path, readFileSync(path, 'utf8')).map(({ rule, line, code }) => ({
       what: `${path} ${rule}`,
@@ -38,7 +38,7 @@ test.each<[Violation['rule'], string, string]>([
   ['quotes for a shell', 'src/api/x.ts', "export { sh } from './shell.ts';"],
   ['spells a command', plugin, "'Run `kubectl delete pod a`.'"],
   ['spells a command', plugin, '`kubectl ${verb} pod a`'],
-  ['spells a command', 'scripts/guard/x.ts', "'kubectl -n a get pods'"],
+  ['spells a command', 'src/policies/x.ts', "'kubectl -n a get pods'"],
   ['spells a command', 'src/stores/etcd/x.ts', '`etcdctl member remove ${id}`'],
   ['spells a command', plugin, '`Then kubectl raft status sts/${name} shows it.`'],
   ['spells a command', plugin, "'helm upgrade'"],

@@ -25,7 +25,7 @@ const rules = {
     find: (program) => importsIn(program, /\/shell\.ts$/),
   },
   'spells a command': {
-    files: '{src,scripts/guard}/**',
+    files: 'src/**',
     // The same for every user, and about no particular object: what each reason means, and `--help`.
     except: [builders, 'src/api/*reasons.ts', 'src/cli/program.ts'],
     find: commandsIn,

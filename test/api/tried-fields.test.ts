@@ -39,9 +39,7 @@ test.each([
 
 test('every field of the spec is read outside src/api', () => {
   const root = join(import.meta.dirname, '..', '..');
-  const readers = globSync(['src/**/*.ts', 'scripts/guard/*.ts'], { cwd: root }).filter(
-    (file) => !file.startsWith('src/api/'),
-  );
+  const readers = globSync('src/**/*.ts', { cwd: root }).filter((file) => !file.startsWith('src/api/'));
   const words = new Set(readers.flatMap((file) => readFileSync(join(root, file), 'utf8').match(/\w+/g) ?? []));
   expect(schema && fieldsOf(schema.spec).filter((field) => !words.has(field.split('.').at(-1) ?? ''))).toEqual([]);
 });

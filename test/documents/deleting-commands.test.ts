@@ -11,10 +11,7 @@ const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const find = (...patterns: readonly string[]) => globSync([...patterns], { cwd: root });
 
 test('every deleting command that a user is shown has a scenario that follows it on a real store with data', () => {
-  const files = [
-    ...pages(),
-    ...find('src/**/*.ts', 'scripts/guard/*.ts', 'config/**/*.yaml', 'charts/**/*.{yaml,txt}'),
-  ];
+  const files = [...pages(), ...find('src/**/*.ts', 'config/**/*.yaml', 'charts/**/*.{yaml,txt}')];
   const entry = (file: string, commands: readonly string[]) =>
     [file, file.startsWith('src/') ? [...new Set(commands)].toSorted() : commands] as const;
   const found = files.map((file) => entry(file, deletingCommandsIn(read(file))));

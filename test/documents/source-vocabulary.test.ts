@@ -13,8 +13,11 @@ const checkedFolders = ['bench', 'scripts', 'test'];
 /** Released fields, log keys and reasons, the floor function, and messages that tell the user to ask an administrator. */
 const publicNames = /\.(answer|wanted)\b|\b(answer|asked|wanted):|StoreAnswerInvalid|NotAsked|floor\(|'Ask /g;
 
-/** The CEL variable and audit text of the released scale-down guard, and a field of the recordings. */
-const publicNamesInTests = /variables\.floor|'floor'|', floor '|\basked\?:/g;
+/** The CEL variable and audit text of the released scale-down guard. */
+const policyNames = /variables\.floor|'floor'|', floor '/g;
+
+/** A field of the recordings. */
+const publicNamesInTests = /\basked\?:/g;
 
 /** A field of the NATS API, the former variable of the scenario selection, and arcd's log phase. */
 const testBedNames = /ack_floor|['`]STORIES['`]|(['"`]|"\w )answered|[.\t]Answered|\/\/ Answered/g;
@@ -42,6 +45,7 @@ function titlesIn(source: string): string {
 function wordsIn(source: string): string {
   return source
     .replaceAll(publicNames, '')
+    .replaceAll(policyNames, '')
     .replaceAll(/([a-z])([A-Z])/g, '$1 $2')
     .replaceAll('_', ' ');
 }

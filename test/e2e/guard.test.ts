@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 
-import { modes } from '../../scripts/guard/policy.ts';
+import { modes } from '../../src/policies/policy.ts';
 import { waitUntil } from '../testbed/wait-until.ts';
 import { Guarded } from './guard/guarded.ts';
 import { rows } from './guard/rows.ts';

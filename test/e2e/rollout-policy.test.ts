@@ -1,7 +1,7 @@
 /** The admission policy of `spec.disruptionGuard.rollouts` on a real API server, with no operator running. */
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 
-import { statefulSetController } from '../../scripts/guard/rollout-policy.ts';
+import { statefulSetController } from '../../src/policies/rollout-policy.ts';
 import { disruptionGuardKey, rolloutPolicyName } from '../../src/api/disruption-guard.ts';
 import { HeldPods } from './guard/held-pods.ts';
 import type { Hold } from './guard/held-pods.ts';

@@ -76,7 +76,7 @@ test('the source names every page by its whole path, which the build can link an
   // store-pages.test.ts reads this page for every store.
   const pageOfStore = /docs\/stores\/\$\{store\.toLowerCase\(\)\}\.md/g;
   const partOfPath = /\bdocs\\?\/|\.md\b|\}#[a-z]+-/;
-  const lines = globSync(['src/**/*.ts', 'scripts/{guard,dashboard}/*.ts'], {
+  const lines = globSync(['src/**/*.ts', 'scripts/dashboard/*.ts'], {
     exclude: ['src/api/links.ts', 'src/page/manual-links.ts'],
   }).flatMap((file) =>
     readFileSync(file, 'utf8')

@@ -1,6 +1,6 @@
 {{- if include "installed" . }}
 {{- if .Values.deletionGuard.enabled }}
-# Generated from scripts/guard by `make generate`; do not edit.
+# Generated from src/policies by `make generate`; do not edit.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,6 +1,6 @@
 {{- if include "installed" . }}
 {{- if and .Values.disruptionGuard.rollouts .Values.disruptionGuard.installPolicy }}
-# Generated from scripts/guard by `make generate`; do not edit.
+# Generated from src/policies by `make generate`; do not edit.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

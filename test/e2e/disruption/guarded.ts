@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import { statefulSetController } from '../../../scripts/guard/rollout-policy.ts';
+import { statefulSetController } from '../../../src/policies/rollout-policy.ts';
 import { storedMinAvailable } from '../../../src/controller/budgets/budget.ts';
 import type { AuditEntry } from '../../testbed/audit-log.ts';
 import { KubeResponseError } from '../../testbed/kube-response-error.ts';

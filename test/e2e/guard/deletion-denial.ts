@@ -1,4 +1,4 @@
-import { statefulSetController } from '../../../scripts/guard/rollout-policy.ts';
+import { statefulSetController } from '../../../src/policies/rollout-policy.ts';
 import type { SceneBed } from '../harness/scene-bed.ts';
 
 /** The admission policy's denial of a dry-run deletion of a pod, if any. */

@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
 import packageJson from '../../../package.json' with { type: 'json' };
-import { guardedLabel } from '../../../scripts/guard/policy.ts';
-import { statefulSetController } from '../../../scripts/guard/rollout-policy.ts';
+import { guardedLabel } from '../../../src/policies/policy.ts';
+import { statefulSetController } from '../../../src/policies/rollout-policy.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import { requestAnnotation } from '../../../src/api/annotations.ts';
 import type { Bed } from '../../testbed/bed.ts';

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 
 import { expect } from '@jest/globals';
 
-import { guardedLabel } from '../../../scripts/guard/policy.ts';
+import { guardedLabel } from '../../../src/policies/policy.ts';
 import { buildHelm } from '../../testbed/build/helm.ts';
 import { etcdCluster } from '../../testbed/etcd-cluster.ts';
 import type { EtcdSet } from '../../testbed/etcd-cluster.ts';

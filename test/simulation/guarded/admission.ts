@@ -8,7 +8,7 @@ export interface Update {
 }
 
 /**
- * A model of the scale-down guard (`scripts/guard`) for updates that keep `ordinals.start`. Returns whether the API
+ * A model of the scale-down guard (`src/policies`) for updates that keep `ordinals.start`. Returns whether the API
  * server admits the update, given the operator's latest status.
  */
 export function isAdmitted({ metadata, spec, status }: ClusterObject, set: SetObject, update: Update): boolean {

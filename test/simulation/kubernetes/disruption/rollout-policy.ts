@@ -6,7 +6,7 @@ import { isStopped, isTerminating } from '../sets/pod-of-set.ts';
 
 const parts = ['validatingadmissionpolicies', 'validatingadmissionpolicybindings'] as const;
 
-/** A model of the admission policy that stops the StatefulSet controller from deleting held pods (`scripts/guard`). */
+/** A model of the admission policy that stops the StatefulSet controller from deleting held pods (`src/policies`). */
 export class RolloutPolicy {
   readonly #objects: Objects;
   readonly #parameters: () => CachedView<'raftclusters'>;

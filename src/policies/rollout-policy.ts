@@ -1,5 +1,5 @@
-import { disruptionGuardKey, liftedValue, rolloutPolicyName } from '../../src/api/disruption-guard.ts';
-import { group, kind, version } from '../../src/api/raftcluster.ts';
+import { disruptionGuardKey, liftedValue, rolloutPolicyName } from '../api/disruption-guard.ts';
+import { group, kind, version } from '../api/raftcluster.ts';
 import { policyWithBinding } from './policy.ts';
 import { suggestion } from './suggestion.ts';
 

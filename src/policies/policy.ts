@@ -1,4 +1,4 @@
-import { group, kind, version } from '../../src/api/raftcluster.ts';
+import { group, kind, version } from '../api/raftcluster.ts';
 import { creation, smallerRecreation } from './creation.ts';
 import { facts, factsOfDeletion } from './facts.ts';
 import { deletionMessage, scalingMessage } from './messages.ts';

@@ -1,6 +1,6 @@
-import { hibernationAnnotation } from '../../src/api/annotations.ts';
-import { storesWith } from '../../src/api/stores.ts';
-import type { Store } from '../../src/api/stores.ts';
+import { hibernationAnnotation } from '../api/annotations.ts';
+import { storesWith } from '../api/stores.ts';
+import type { Store } from '../api/stores.ts';
 import { deletesPvcs } from './retention.ts';
 import { rollout } from './rollout.ts';
 import { listOf } from './cel.ts';

@@ -1,6 +1,6 @@
-import { allowDeletionKey, deletionPolicyNames } from '../../src/api/deletion-guard.ts';
-import { disruptionGuardKey, liftedValue } from '../../src/api/disruption-guard.ts';
-import { group, kind, plural, version } from '../../src/api/raftcluster.ts';
+import { allowDeletionKey, deletionPolicyNames } from '../api/deletion-guard.ts';
+import { disruptionGuardKey, liftedValue } from '../api/disruption-guard.ts';
+import { group, kind, plural, version } from '../api/raftcluster.ts';
 import { interpolated, listOf } from './cel.ts';
 import type { Variable } from './cel.ts';
 import { shrinkage } from './creation.ts';

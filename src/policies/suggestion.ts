@@ -1,6 +1,6 @@
-import { commandLine } from '../../src/api/advice/command.ts';
-import type { Command, CommandKind } from '../../src/api/advice/command.ts';
-import { plainShell } from '../../src/api/advice/commands/builder.ts';
+import { commandLine } from '../api/advice/command.ts';
+import type { Command, CommandKind } from '../api/advice/command.ts';
+import { plainShell } from '../api/advice/commands/builder.ts';
 
 /** What a command names unless it is given another expression. */
 const site = { namespace: 'request.namespace', raftCluster: 'params.metadata.name' };
@@ -20,6 +20,7 @@ export function suggestion<Kind extends CommandKind>(kind: Kind, names: Expressi
     name,
     typeof value === 'string' ? placeholder(value) : value.map(placeholder),
   ]);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `Expressions` has the names of that kind
   const line = commandLine({ ...Object.fromEntries(placeholders), kind } as Command, plainShell);
   if (line === undefined) throw new Error(`${kind} has no command`);
   const escaped = line.replaceAll(/['\\]/g, String.raw`\$&`);
