@@ -1,6 +1,6 @@
 /**
  * Every supported store, by `spec.store.type`. The CRD's enum, validation rules and descriptions, the metric labels and
- * docs/stores/README.md are derived from this table. A new store needs a row here, a line in `stores/drivers.ts` and its folder.
+ * docs/stores/README.md are derived from this table. docs/development/adding-a-store.md lists what else a new store needs.
  */
 export const stores = {
   Arc: {
