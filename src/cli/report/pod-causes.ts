@@ -5,6 +5,7 @@ import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import { memberAdvice } from '../../membership/diagnose/pods/member.ts';
 import { sidecarAdvice } from '../../membership/diagnose/pods/not-running.ts';
+import { waitingScriptAdvice } from '../../membership/diagnose/pods/start-script.ts';
 import { showsContact } from '../../membership/state/signs-of-life.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
@@ -82,9 +83,10 @@ export function repairs(
   down: Known['down'],
 ): readonly ReportFinding[] {
   const entries = cluster.assessments.flatMap((assessment) => {
-    const { name, pod = name } = assessment.target;
+    const { name, pod = name, podOrdinal } = assessment.target;
     const isAssessed = !assessment.live && (down.has(pod) || !unreached.has(pod));
-    const advice = isAssessed ? memberAdvice(assessment, cluster) : sidecarAdvice(pod, cluster.context);
+    const waiting = !assessment.live && podOrdinal ? waitingScriptAdvice(podOrdinal, cluster.context) : undefined;
+    const advice = isAssessed ? memberAdvice(assessment, cluster) : (sidecarAdvice(pod, cluster.context) ?? waiting);
     return advice === undefined
       ? []
       : [[pod, found('Member', assessment.refusal.reason, withoutDetails(advice), pod)] as const];

@@ -41,9 +41,14 @@ export function specOf(container: k8s.Container): ContainerSpec {
   }
   const words: readonly unknown[] = [...listIn(field(container, 'command')), ...listIn(field(container, 'args'))];
   return {
+    image: String(field(container, 'image')),
     argv: words.map((word) => expand(String(word), env)),
     env,
     hasEnvFrom: listIn(field(container, 'envFrom')).length > 0,
+    mounts: listIn(field(container, 'volumeMounts')).map((mount) => ({
+      name: String(field(mount, 'name')),
+      path: String(field(mount, 'mountPath')),
+    })),
   };
 }
 

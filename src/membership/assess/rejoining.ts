@@ -4,7 +4,7 @@ import type { Explanation } from '../model/explanation.ts';
 import { memberNameFor } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { PodOrdinal, SetFacts } from '../model/observation.ts';
-import type { Rejoining, TemplateCannotJoin } from '../model/symptoms.ts';
+import type { Rejoining, TemplateCannotJoin, TooFewLivePods } from '../model/symptoms.ts';
 import type { Context } from '../state/context.ts';
 import { pvcsOf } from '../views/volumes.ts';
 import { ageOf, lastRemovalIn } from './storage.ts';
@@ -27,7 +27,7 @@ type TemplateInputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
 
 /** Why this pod could not join with an empty volume, if known. */
 export function templateProblem(set: SetFacts, ordinal: number, context: TemplateInputs): Explanation | undefined {
-  const found = templateSymptom(set, ordinal, context);
+  const found = templateSymptom(set, ordinal, context) ?? tooFewLivePods(set, ordinal, context);
   return found && text`${symptom(found)}`;
 }
 
@@ -42,12 +42,34 @@ export function templateSymptom(
   const about = { kind: 'TemplateCannotJoin', set, pod: podName(set.name, ordinal) } as const;
   const name = memberNameOf(set, ordinal, context);
   if (startup.kind === 'bootstraps' && (startup.only?.includes(name) ?? true))
-    return { ...about, setting: joining.joinSetting };
+    return { ...about, setting: joining.joinSetting, chartValues: startup.chartValues };
   if (startup.kind !== 'joinsFixedPeers' || !startup.peers) return undefined;
   const peers = [...new Set([...context.raft.configuration.map((member) => member.name), name])].toSorted();
   return peers.join() === startup.peers.toSorted().join()
     ? undefined
     : { ...about, setting: joining.peersSetting, peers };
+}
+
+/** Whether the start script keeps running while it cannot add its member. */
+export function waitsForPeers({ startup }: SetFacts): boolean {
+  return startup !== undefined && 'waitsForPeers' in startup;
+}
+
+/** Such a script counts pods instead of members, so it can wait although the store has quorum. */
+export function tooFewLivePods(set: SetFacts, ordinal: number, context: TemplateInputs): TooFewLivePods | undefined {
+  if (!waitsForPeers(set)) return undefined;
+  const { configuration, live: liveIds } = context.raft;
+  const members = Array.from({ length: set.replicas }, (_, index) => set.start + index).flatMap((each) =>
+    configuration
+      .filter(({ name }) => name === memberNameOf(set, each, context))
+      .map(({ id }) => ({ ordinal: each, isLive: liveIds.has(id) })),
+  );
+  const live = members.filter((member) => member.isLive && member.ordinal !== ordinal).length;
+  const replicas = 2 * live;
+  if (set.replicas <= replicas) return undefined;
+  const canScale =
+    live > 0 && set.deletesClaims !== true && members.every((member) => member.ordinal < set.start + replicas);
+  return { kind: 'TooFewLivePods', set, live, fewerReplicas: canScale ? replicas : undefined };
 }
 
 /** What must precede any advice to empty a volume or remove a member, if the pod template does not show the start-up. */
@@ -71,8 +93,11 @@ export function scaleDownWarning(
   const state = startup
     ? `A scale-down of StatefulSet ${name} cannot be undone by scaling up:`
     : `A scale-down of StatefulSet ${name} may not be reversible: the pod template does not show how its pods start.`;
-  const found = { statefulSet: name, setting: joining.joinSetting, isKnown: startup !== undefined };
-  return sentences(state, symptom({ kind: 'ScaleDownOneWay', ...found }));
+  const fix = { setting: joining.joinSetting, chartValues: startup?.chartValues };
+  return sentences(
+    state,
+    symptom({ kind: 'ScaleDownOneWay', statefulSet: name, ...fix, isKnown: startup !== undefined }),
+  );
 }
 
 export function memberNameOf(set: SetFacts, ordinal: number, { settings }: Pick<TemplateInputs, 'settings'>): string {

@@ -12,7 +12,8 @@ export type MemberSymptom =
   | { readonly kind: 'RemovedWhileRunning'; readonly pod: string; readonly isReported: boolean }
   /** The same in a store that readmits no removed member. */
   | { readonly kind: 'RemovedForGood'; readonly pod: string; readonly isReported: boolean }
-  | TemplateCannotJoin;
+  | TemplateCannotJoin
+  | TooFewLivePods;
 
 /** A desired pod that has no running member, in a store that readmits no removed member. */
 export interface Rejoining {
@@ -32,6 +33,17 @@ export interface TemplateCannotJoin {
   /** The store's setting that decides it. */
   readonly setting: string;
   readonly peers?: readonly string[];
+  /** What to set instead of `setting`, if the chart is known. */
+  readonly chartValues?: readonly string[] | undefined;
+}
+
+/** The start script of an empty pod would wait forever, because less than half of the StatefulSet's pods are live members. */
+export interface TooFewLivePods {
+  readonly kind: 'TooFewLivePods';
+  readonly set: Pick<SetFacts, 'name' | 'replicas'>;
+  readonly live: number;
+  /** The replicas with which it would not wait. Undefined if scaling to those would stop a member or delete a PVC. */
+  readonly fewerReplicas: number | undefined;
 }
 
 /** Facts about a cluster without a verified leader, for which a user may have a remedy. */
@@ -118,6 +130,7 @@ export type ScalingSymptom =
       readonly kind: 'ScaleDownOneWay';
       readonly statefulSet: string;
       readonly setting: string;
+      readonly chartValues: readonly string[] | undefined;
       readonly isKnown: boolean;
     }
   /** With `isOfRemovedMember`, the PVCs are verified to hold nothing that the cluster lacks. */

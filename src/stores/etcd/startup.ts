@@ -1,5 +1,6 @@
 import type { Startup } from '../../membership/model/startup.ts';
 import type { ContainerSpec } from '../common/container-spec.ts';
+import { bitnamiMarker, bitnamiStartup, runsBitnamiScript } from './bitnami.ts';
 
 /**
  * Infers from a container's command and environment how it starts etcd. Undefined if it does not run etcd, or if that
@@ -11,16 +12,13 @@ export function etcdStartup(container: ContainerSpec): Startup | undefined {
   if (/\bmember\s+add\b/.test(text)) return { kind: /\brm\s+-\w*r/i.test(text) ? 'repairsItself' : 'addsItself' };
   if (overriding.some((name) => settingOf(name, container) !== undefined)) return undefined;
   const state = settingOf('initial-cluster-state', container);
-  const list = settingOf('initial-cluster', container);
-  const peers = namesIn(list);
+  const peers = namesIn(settingOf('initial-cluster', container));
+  if (runsBitnamiScript(container)) return bitnamiStartup(container, peers);
   if (state === undefined && container.hasEnvFrom) return undefined;
   if (isEtcdItself(container)) {
     if (state === 'existing') return { kind: 'joinsFixedPeers', ...(peers && { peers }) };
     return state === undefined || state === 'new' ? { kind: 'bootstraps' } : undefined;
   }
-  // From version 11, Bitnami's chart sets no state. The image's script decides, and replaces a removed member's data.
-  if (state === undefined && container.env.has(bitnamiMarker))
-    return { kind: list === undefined ? 'bootstraps' : 'repairsItself' };
   // A script that mentions both states chooses at run time.
   if (/\bexisting\b/.test(text)) return undefined;
   const isDefaultState = state === undefined && (text === '' || text.includes('-initial-cluster'));
@@ -38,8 +36,6 @@ export function runsEtcd(container: ContainerSpec): boolean {
     )
   );
 }
-
-const bitnamiMarker = 'ETCD_ON_K8S';
 
 /** With any of these, etcd takes its peers from elsewhere. */
 const overriding = ['config-file', 'discovery', 'discovery-srv', 'discovery-token'];

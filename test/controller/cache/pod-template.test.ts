@@ -18,7 +18,6 @@ const etcd = (...args: readonly string[]) => ({ command: ['/usr/local/bin/etcd']
 const script = (text: string) => ({ command: ['sh', '-c', text] });
 const listed = { ETCD_INITIAL_CLUSTER: list };
 const inState = (state: string) => env({ ...listed, ETCD_INITIAL_CLUSTER_STATE: state });
-const bitnami = env({ ETCD_ON_K8S: 'yes' });
 const fromConfigMap = { valueFrom: { configMapKeyRef: { name: 'etcd', key: 'key' } } };
 
 test.each<[what: string, container: object, expected: object | undefined]>([
@@ -70,10 +69,6 @@ test.each<[what: string, container: object, expected: object | undefined]>([
   ['a script that chooses the state', script('[ -f a ] && s=existing; etcd --initial-cluster-state $s'), undefined],
   ['a script file with state new', { command: ['/start.sh'], env: inState('new') }, bootstrapsListed],
   ['a script file without a state', { command: ['/start.sh'], env: env(listed) }, undefined],
-  ['Bitnami before 11, as installed', { env: [...bitnami, ...inState('new')] }, bootstrapsListed],
-  ['Bitnami before 11, after an upgrade', { env: [...bitnami, ...inState('existing')] }, undefined],
-  ['Bitnami from 11', { env: [...bitnami, ...env(listed)] }, { kind: 'repairsItself' }],
-  ['Bitnami with one replica', { env: bitnami }, bootstraps],
   ['another program', { command: ['arc'], args: ['--seeds=arc-0'] }, undefined],
 ])('recognises %s', (_, container, expected) => {
   const sidecar = { command: ['exporter'] };

@@ -3,8 +3,9 @@ import type { MemberSymptom } from '../../model/symptoms.ts';
 import { crashesOutsideAdvice, removedWhileRunningAdvice } from '../pods/non-member.ts';
 import { notRunningAdvice } from '../pods/not-running.ts';
 import { quorumLostAdvice } from '../pods/quorum.ts';
-import { rejoinAdvice, templateAdvice } from '../pods/rejoin.ts';
+import { rejoinAdvice } from '../pods/rejoin.ts';
 import { replaceStep } from '../pods/repair.ts';
+import { fewerPodsAdvice, templateAdvice } from '../pods/start-script.ts';
 import type { AdviceTable } from './table.ts';
 
 export const memberSymptomAdvice: AdviceTable<MemberSymptom> = {
@@ -16,4 +17,5 @@ export const memberSymptomAdvice: AdviceTable<MemberSymptom> = {
   RemovedForGood: ({ pod, isReported }, { context }) =>
     text`${replaceStep(pod, isReported ? { purpose: 'To let the pod join again' } : { condition: 'If its member was removed' }, context)}`,
   TemplateCannotJoin: templateAdvice,
+  TooFewLivePods: (found, { context }) => fewerPodsAdvice(found, context),
 };

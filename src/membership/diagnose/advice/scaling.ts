@@ -10,6 +10,7 @@ import { oldDataGuide } from '../../assess/storage.ts';
 import type { ScalingSymptom, Size } from '../../model/symptoms.ts';
 import { stopVerdict } from '../pods/stop-verdict.ts';
 import { inWords } from './in-words.ts';
+import { inChart } from '../pods/start-script.ts';
 import { scaleTo } from './scale-command.ts';
 import type { AdviceTable } from './table.ts';
 
@@ -90,9 +91,10 @@ export const scalingAdvice: AdviceTable<ScalingSymptom> = {
       step({ kind: 'EditSpec', namespace }, { lead }, 'MayLoseData'),
     );
   },
-  ScaleDownOneWay: ({ statefulSet, setting, isKnown }) => {
+  ScaleDownOneWay: ({ statefulSet, setting, chartValues, isKnown }) => {
+    const change = chartValues ? inChart(chartValues) : `\`${setting}\` in the pod template`;
     const lead = isKnown
-      ? `its pods join again only after you set \`${setting}\` in the pod template`
+      ? `its pods join again only after you set ${change}`
       : `Check that an empty pod joins the cluster (\`${setting}\`)`;
     return text`${step({ kind: 'EditPodTemplate', statefulSet }, { lead })}`;
   },

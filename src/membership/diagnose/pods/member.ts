@@ -14,8 +14,9 @@ import type { Target } from '../../state/target.ts';
 import { crashLogAdvice, sidecarAdvice } from './not-running.ts';
 import { shortCopyAdvice } from './short-copy.ts';
 import { stopVerdict } from './stop-verdict.ts';
-import { promotionAdvice, rejoinAdvice, templateAdvice } from './rejoin.ts';
+import { promotionAdvice, rejoinAdvice } from './rejoin.ts';
 import { catchUpAdvice, damagedData, otherCauseAdvice, repairAdvice, replaceStep, revertAdvice } from './repair.ts';
+import { templateAdvice, waitingScriptAdvice } from './start-script.ts';
 
 /** What a user can do for a member that is kept but is not a live voter. */
 export function memberAdvice(
@@ -38,12 +39,18 @@ export function memberAdvice(
   }
   const neverRan = context.raft.configuration.some((member) => member.id === id && member.neverRan === true);
   const isCrashing = isCrashLooping(pod, context.facts);
-  if (!neverRan && suffrage === 'Voter') return context.state.leader && repairAdvice(pod, context);
+  if (!neverRan && suffrage === 'Voter')
+    return context.state.leader && (repairAdvice(pod, context) ?? waitingScriptAdvice(podOrdinal, context));
   const other = otherCauseAdvice(pod, context);
   if (other !== undefined) return other;
   if (!neverRan) return isCrashing ? crashingLearnerAdvice(pod, context) : undefined;
   const rejoining = rejoiningOf(podOrdinal, context);
-  return rejoining && (rejoining.cause !== 'Unverified' || isCrashing) ? rejoinAdvice(rejoining, cluster) : undefined;
+  if (rejoining?.cause !== 'Unverified') return rejoining && rejoinAdvice(rejoining, cluster);
+  if (!isCrashing) return waitingScriptAdvice(podOrdinal, context);
+  // A script that added the member and then failed may be unable to continue.
+  const isScripted = rejoining.set.startup?.kind === 'addsItself';
+  const replace = isScripted && replaceStep(pod, { condition: 'If its log shows that it cannot join' }, context);
+  return sentences(replace, rejoinAdvice(rejoining, cluster));
 }
 
 function crashingLearnerAdvice(pod: string, context: Context): Message {

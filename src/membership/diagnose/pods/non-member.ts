@@ -2,6 +2,7 @@ import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
+import { tooFewLivePods } from '../../assess/rejoining.ts';
 import type { Rejoining } from '../../model/symptoms.ts';
 import { crashLogAdvice } from './not-running.ts';
 import { rejoinAdvice } from './rejoin.ts';
@@ -18,6 +19,9 @@ export function crashesOutsideAdvice(
   if (other !== undefined) return other;
   const log = crashLogAdvice(pod, { lead: 'Check' }, context);
   if (!rejoining) return log;
+  // A replacement would be refused.
+  if (tooFewLivePods(rejoining.set, rejoining.ordinal, context))
+    return sentences(rejoinAdvice(rejoining, cluster), log);
   const replace = replaceStep(pod, { condition: 'If its log says that it was removed' }, context);
   return sentences(replace, log, rejoinAdvice(rejoining, cluster));
 }

@@ -5,18 +5,19 @@ import { sentences, text } from '../../../api/advice/text.ts';
 import { allowDeletionKey } from '../../../api/deletion-guard.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
-import { memberNameOf, templateSymptom, unknownStartup } from '../../assess/rejoining.ts';
+import { memberNameOf, templateSymptom, tooFewLivePods, unknownStartup } from '../../assess/rejoining.ts';
 import { oldDataGuide } from '../../assess/storage.ts';
 import type { Member } from '../../model/evidence.ts';
 import { podName } from '../../model/observation.ts';
 import type { PodOrdinal, SetFacts } from '../../model/observation.ts';
 import { peerUrlOf } from '../../model/peer-address.ts';
-import type { Rejoining, TemplateCannotJoin } from '../../model/symptoms.ts';
+import type { Rejoining } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { pvcsOf } from '../../views/volumes.ts';
 import { stopVerdict } from './stop-verdict.ts';
 import { deletePodsStep, opening } from './repair.ts';
 import type { Opening } from './repair.ts';
+import { fewerPodsAdvice, templateAdvice } from './start-script.ts';
 
 /**
  * The next step for a pod that has to rejoin. It must be safe to follow literally: a PVC is named for deletion only while
@@ -29,8 +30,12 @@ export function rejoinAdvice({ set, ordinal, removal }: Rejoining, cluster: Clus
     ? afterRemoval(removal, set, ordinal, cluster)
     : unverified(set, ordinal, context);
   const problem = templateSymptom(set, ordinal, context);
+  const tooFew = tooFewLivePods(set, ordinal, context);
   const blocker =
-    turnOf(set, ordinal, context) ?? (problem && templateAdvice(problem)) ?? partitionOf(set, ordinal, context);
+    (tooFew && fewerPodsAdvice(tooFew, context)) ??
+    turnOf(set, ordinal, context) ??
+    (problem && templateAdvice(problem)) ??
+    partitionOf(set, ordinal, context);
   return blocker === undefined
     ? sentences(situation, unknownStartup(set, context), ...steps)
     : sentences(situation, 'Do not delete anything yet.', blocker);
@@ -171,14 +176,4 @@ function membersOf(set: SetFacts, ordinal: number, context: Context): readonly M
 
 function isAddedByOperator({ name }: SetFacts, { size }: Context['settings']): boolean {
   return size?.set === name && size.addsMembers === true;
-}
-
-/** A rolling update while a pod is down could cost quorum, or move leadership while a volume is lost. */
-export function templateAdvice({ set, pod, setting, peers }: TemplateCannotJoin): Message {
-  const [state, value] = peers
-    ? [`${pod} can join only if its peer list matches the members.`, ` to exactly ${peers.join(', ')}`]
-    : [`With an empty volume, ${pod} would start a second cluster.`, ''];
-  const safely = set.rolling > 0 ? ', with updateStrategy OnDelete so that no live voter restarts' : '';
-  const lead = `First set \`${setting}\`${value} in the pod template of StatefulSet ${set.name}${safely}`;
-  return sentences(state, step({ kind: 'EditPodTemplate', statefulSet: set.name }, { lead }));
 }
