@@ -92,9 +92,7 @@ export class EtcdUser {
   async run(script: string, source = 'scenario'): Promise<void> {
     const { namespace, suite } = this.#scene;
     const { controlPlane, run } = suite.bed;
-    const { leader = 'arc-0' } = await this.#status();
-    const address = this.#store.running.find(({ key }) => key === this.#store.pod(leader))?.address;
-    if (address === undefined) throw new Error(`the leader ${leader} is not running`);
+    const address = await this.#leaderAddress();
     const etcd = await buildEtcd(etcdVersion, () => undefined);
     const env = {
       PATH: [dirname(controlPlane.kubectl), dirname(etcd), process.env['PATH']].join(':'),
@@ -140,6 +138,14 @@ export class EtcdUser {
       deletingCommandsIn(command).map((kind) => `${source}: ${kind}`),
     );
     expect(deletions).toEqual(expect.arrayContaining(test ? [...deletionsOwedBy(test)] : []));
+  }
+
+  /** Until the operator's next poll, the status can name a former leader that the scenario has stopped. */
+  async #leaderAddress(): Promise<string> {
+    return waitUntil('the status to name a leader that runs', { timeout: 60_000, interval: 250 }, async () => {
+      const { leader = 'arc-0' } = await this.#status();
+      return this.#store.running.find(({ key }) => key === this.#store.pod(leader))?.address;
+    });
   }
 
   async #status(): Promise<RaftClusterStatus> {
