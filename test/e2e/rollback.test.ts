@@ -14,8 +14,12 @@ import { upgradeAndRollBack } from './installation/upgrade-and-rollback.ts';
 
 if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone lacks the history');
 
-const kinds = { '0.2.0': etcdKind, '0.1.0': arcKind };
-const cases = releases.flatMap((release) => ['Helm', 'kustomize'].map((tool) => ({ ...release, tool })));
+const kinds = { '0.3.0': etcdKind, '0.2.0': etcdKind, '0.1.0': arcKind };
+/** Each older release has one tool, unless `SCENARIOS=all` is set as in the long lane. */
+const onlyInFullRun = process.env['SCENARIOS'] === 'all' ? [] : ['0.2.0 kustomize', '0.1.0 Helm'];
+const cases = releases
+  .flatMap((release) => ['Helm', 'kustomize'].map((tool) => ({ ...release, tool })))
+  .filter(({ version, tool }) => !onlyInFullRun.includes(`${version} ${tool}`));
 
 (hasReleasedCommit ? test : test.skip).each(cases)(
   '$tool: the guides upgrade from $version and roll back to it, with guards on and a removal in flight',

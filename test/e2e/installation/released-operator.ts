@@ -8,12 +8,13 @@ const root = fileURLToPath(new URL('../../../', import.meta.url));
 const run = promisify(execFile);
 
 export interface Release {
-  readonly version: '0.1.0' | '0.2.0';
+  readonly version: '0.1.0' | '0.2.0' | '0.3.0';
   /** The last build with that version. */
   readonly commit: string;
 }
 
 export const releases: readonly Release[] = [
+  { version: '0.3.0', commit: 'a5916bc6' },
   { version: '0.2.0', commit: '4e1a68d7' },
   { version: '0.1.0', commit: 'af07574c' },
 ];

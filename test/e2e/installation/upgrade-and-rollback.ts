@@ -83,6 +83,7 @@ export async function upgradeAndRollBack(
     enableDeletionGuard(stage, 'config'),
     expectCheck(user, /^ok +Operator version: .* \(commit [0-9a-f]{12}/m, 0),
   ]);
+  expect(await withFindings(bed)).not.toEqual([]);
 
   await followPage(bed, rollbackPage, '3. Set NATS and Weaviate RaftClusters to Observe', (script) => script);
   await installer.rollBack();
@@ -95,6 +96,8 @@ export async function upgradeAndRollBack(
     // The Lease still has the annotations of the newer leader.
     expectCheck(user, new RegExp(`^FAILED +Operator version: The leader runs ${version} .* older than`, 'm'), 1),
   ]);
+  // The plugin would take findings that the older operator left behind for current advice.
+  expect(await withFindings(bed)).toEqual([]);
   if (hasDeletionGuard) await expectDeletionGuarded(stage);
   else await store.becomes('no deletion guard', ({ deletionGuard }) => deletionGuard === undefined);
   const observed = specs.map((spec) =>
@@ -108,7 +111,9 @@ export async function upgradeAndRollBack(
   if (version === '0.1.0') await expectOutdatedManifests(stage);
   await expectCheck(user, /^FAILED +CRD: .* older/m, 1);
   await expectGuarded(stage);
-  expect(await reconciledSpecs(bed)).not.toEqual(observed);
+  // An older CRD erases the spec fields that it lacks. That of 0.3.0 lacks only status fields.
+  if (version === '0.3.0') expect(await reconciledSpecs(bed)).toEqual(observed);
+  else expect(await reconciledSpecs(bed)).not.toEqual(observed);
   await expectOneEviction(stage);
 
   // The steps for older builds.
@@ -236,6 +241,12 @@ function reconciledSpecs(bed: Bed): Promise<readonly RaftClusterSpec[]> {
     const isCurrent = all.every(({ metadata, status }) => status.observedGeneration === metadata.generation);
     return isCurrent && all.map(({ spec }) => spec);
   });
+}
+
+/** The specimens whose status has findings, except those that are suspended. */
+async function withFindings(bed: Bed): Promise<readonly string[]> {
+  const all = await bed.kube.list<RaftCluster>(raftClusters);
+  return all.flatMap(({ metadata, spec, status }) => (spec.suspend || !status.findings ? [] : metadata.name));
 }
 
 /** Makes the running operator write the status of every RaftCluster that is not suspended. */
