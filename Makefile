@@ -40,7 +40,7 @@ picture: needs-all install dist/operator.js ### Record the plugin and the operat
 	@node test/demo/picture/main.ts
 
 ##@ Test a change
-.PHONY: check unit test test-extended test-long test-list test-times
+.PHONY: check unit test test-extended test-long test-release test-list test-times
 
 check: needs-node install ## Check formatting, lint, types, unused code, generated files and the documentation.
 	@node scripts/check.ts
@@ -56,6 +56,9 @@ test-extended: needs-all install ## Run the other tests that a merge requires. `
 
 test-long: needs-all install ## Run the nightly tests: every store and Kubernetes version, real nodes, exhaustive searches. PART=search runs one part.
 	@node scripts/test-long.ts '$(PART)'
+
+test-release: needs-all install ### Run the parts of test-long that a release requires, and record each result. A later run continues. PART=etcd runs one.
+	@node scripts/test-release.ts '$(PART)'
 
 test-list: needs-node install ### List the steps and parts of every lane, with their commands.
 	@node scripts/list-lanes.ts

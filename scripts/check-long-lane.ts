@@ -1,7 +1,7 @@
-/** Fails unless every part of the long lane passed on GitHub for a commit: `node scripts/check-long-lane.ts COMMIT`. Needs gh. */
+/** Fails unless the required parts of the long lane passed on GitHub: `node scripts/check-long-lane.ts COMMIT`. Needs gh. */
 import { execFileSync } from 'node:child_process';
 
-import { parts } from './lanes/long.ts';
+import { requiredParts } from './lanes/long.ts';
 import { passedLongLane } from './release/long-lane.ts';
 
 /** A run takes about 15 kB of a response. */
@@ -13,9 +13,9 @@ function api(path: string): unknown {
 }
 
 try {
-  const names = parts.map(({ name }) => name);
+  const names = requiredParts.map(({ name }) => name);
   console.log(
-    `All ${names.length} parts of the long lane passed: ${passedLongLane(api, process.argv[2] ?? '', names)}`,
+    `All ${names.length} required parts of the long lane passed: ${passedLongLane(api, process.argv[2] ?? '', names)}`,
   );
 } catch (error) {
   console.error((error as Error).message);

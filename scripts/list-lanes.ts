@@ -1,6 +1,6 @@
 /**
- * `make test-list` prints the steps of every lane with their commands. `--check` fails if a test is in no lane, and `--parts`
- * prints the names of the long lane's parts as JSON, for the workflow's matrix.
+ * `make test-list` prints the steps of every lane with their commands. `--check` fails if a test is in no lane, and
+ * `--parts=PART` prints the names of the selected parts of the long lane as JSON, for the workflow's matrix.
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -8,18 +8,21 @@ import { parseArgs } from 'node:util';
 import { core } from './lanes/core.ts';
 import { notRunBy, scenarioGroupsNotRunBy, scenariosOfNoStore, testFiles } from './lanes/coverage.ts';
 import { extended } from './lanes/extended.ts';
-import { parts } from './lanes/long.ts';
+import { parts, selectParts } from './lanes/long.ts';
 import { commandLine } from './steps/step.ts';
 
-const { values } = parseArgs({ options: { check: { type: 'boolean' }, parts: { type: 'boolean' } } });
+const { values } = parseArgs({ options: { check: { type: 'boolean' }, parts: { type: 'string' } } });
 const lanes = [
   { command: 'make test', steps: core },
   { command: 'make test-extended', steps: extended(true) },
-  ...parts.map(({ name, steps }) => ({ command: `make test-long PART=${name}`, steps })),
+  ...parts.map(({ name, isNightlyOnly, steps }) => ({
+    command: `make test-long PART=${name}${isNightlyOnly ? '  # not required for a release' : ''}`,
+    steps,
+  })),
 ];
 
-if (values.parts) {
-  console.log(JSON.stringify(parts.map(({ name }) => name)));
+if (values.parts !== undefined) {
+  console.log(JSON.stringify(selectParts(values.parts).map(({ name }) => name)));
 } else if (values.check) {
   const [steps, files] = [lanes.flatMap((lane) => lane.steps), testFiles()];
   const groups = scenarioGroupsNotRunBy(steps).map((command) => `the scenario group of \`${command}\``);

@@ -1,4 +1,4 @@
-# Publishes a tag such as v1.2.3 as a release, if the long lane has passed on its commit: docs/development/releasing.md.
+# Publishes a tag such as v1.2.3 as a release, if the required tests have passed on its commit: docs/development/releasing.md.
 name: release
 
 on:

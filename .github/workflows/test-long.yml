@@ -4,13 +4,13 @@ name: test-long
 on:
   schedule:
     - cron: '17 2 * * *'
-  # Before a release, which needs a run that passed on its commit.
+  # Before a release, which needs a run in which the required parts passed on its commit.
   workflow_dispatch:
     inputs:
-      skip-daily-seeds:
-        description: Skips the seeds that change daily, so that the result does not depend on the date.
-        type: boolean
-        default: false
+      part:
+        description: One part, or `required` for those that a release requires.
+        type: string
+        default: required
   # For a release.
   workflow_call:
     inputs:
@@ -35,8 +35,7 @@ jobs:
       - run: make install
       - id: list
         run: |
-          names=$(node_modules/.bin/node scripts/list-lanes.ts --parts)
-          if [ -n "$PART" ]; then names="[\"$PART\"]"; fi
+          names=$(node_modules/.bin/node scripts/list-lanes.ts --parts="$PART")
           echo "names=$names" >> "$GITHUB_OUTPUT"
         env:
           PART: ${{ inputs.part }}
@@ -83,7 +82,6 @@ jobs:
     timeout-minutes: 240
     env:
       PART: ${{ matrix.part }}
-      SKIP_DAILY_SEEDS: ${{ inputs.skip-daily-seeds }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

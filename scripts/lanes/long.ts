@@ -1,6 +1,7 @@
 /** The lane of `make test-long`. The scheduled workflow runs one job for each part, so keep each under 100 minutes. */
 import { laneSeeds } from '../../test/e2e/nats-search/tally.ts';
 import { storeNames, stores } from '../../test/e2e/stores.ts';
+import { twinSeeds } from '../../test/known-failures/seeds.ts';
 import { supportedVersions } from '../../test/testbed/control-plane/versions.ts';
 import { endToEnd, real, script, suite } from '../steps/commands.ts';
 import { summaryLine } from '../steps/count.ts';
@@ -10,6 +11,8 @@ import { accidents, onHelm3, onKubernetes } from './versions.ts';
 export interface Part {
   readonly name: string;
   readonly description: string;
+  /** Its result depends on the date or on chance, so a release does not require it. */
+  readonly isNightlyOnly?: true;
   readonly steps: readonly LongStep[];
 }
 
@@ -20,8 +23,6 @@ interface LongStep extends Step {
 
 const SIMULATION = 'test/simulation';
 const RANDOM = `${SIMULATION}/search/random.ts`;
-/** Set for a release, whose result must not depend on the date. */
-const skipsDailySeeds = process.env['SKIP_DAILY_SEEDS'] === 'true';
 const needsRoot = process.getuid?.() === 0 ? {} : { unavailable: 'real nodes need root' };
 
 const versionResult = /[✓✗] .*: end-to-end scenarios/;
@@ -50,14 +51,20 @@ const bedParts: readonly Part[] = [
   {
     name: 'nats-search',
     description: 'Random workloads on real NATS servers, read back after scaling, failures and restarts',
+    isNightlyOnly: true,
     steps: [natsSearch('2.15', laneSeeds.long)],
   },
   {
     name: 'twins',
     description: 'Random failures, changes and repairs on real servers, with and without the guards',
+    isNightlyOnly: true,
     // Up to Kubernetes 1.36, the StatefulSet controller ignores a failing pod below the next one. Seeds 577 and 980 suspend
     // the operator beside such a pod, and 145 commits the bypass annotation while the controller is in a long backoff.
-    steps: [twinRuns('1-100,145'), twinRuns('101-200,577,980', 'oldest')],
+    // Seed 84120 fails until the status names a way out of an OnDelete rollout whose new credentials lock the operator out.
+    steps: [
+      twinRuns(`1-100,145,84120,${twinSeeds.map(({ seed }) => seed).join()}`),
+      twinRuns('101-200,577,980', 'oldest'),
+    ],
   },
   {
     name: 'matrix',
@@ -94,8 +101,9 @@ const bedParts: readonly Part[] = [
   },
   {
     name: 'packaging',
-    description: 'Release artifacts, the etcd demo and the dashboard',
+    description: 'Release artifacts, upgrades, the etcd demo and the dashboard',
     steps: [
+      endToEnd('upgrade and rollback: every release with each tool', 'rollback', { env: { SCENARIOS: 'all' } }),
       real(script('npm install from the git URL', 'test/release/git-install.check.ts')),
       { name: 'make plugin', command: 'make', args: ['plugin'] },
       { ...script('plugin: smoke test', 'test/release/plugin-smoke.check.ts', 'dist/bin'), after: ['make plugin'] },
@@ -136,8 +144,8 @@ export const parts: readonly Part[] = [
     description: 'More random seeds, stale caches, lost watch events, and single and double crashes at every step',
     steps: [
       suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
-      ...(skipsDailySeeds ? [] : [suite('random seeds of the day', RANDOM, '--from=today', '--seeds=300')]),
       suite('disruption guard: random seeds', RANDOM, '--guard', '--from=31', '--seeds=200'),
+      suite('disruption guard: known failing seeds', 'test/known-failures/main.ts'),
       suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
       suite('NATS with the disruption guard: random seeds', RANDOM, '--nats', '--guard', '--seeds=100'),
       suite('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
@@ -145,6 +153,12 @@ export const parts: readonly Part[] = [
       withSmokeTest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], '--only=8a'),
       withSmokeTest('single and double crashes', [`${SIMULATION}/crash/main.ts`, '--pairs'], '--only=2'),
     ],
+  },
+  {
+    name: 'daily-seeds',
+    description: 'Random seeds of the simulation that change every day',
+    isNightlyOnly: true,
+    steps: [suite('random seeds of the day', RANDOM, '--from=today', '--seeds=300')],
   },
   {
     name: 'exhaustive',
@@ -161,6 +175,9 @@ export const parts: readonly Part[] = [
   },
 ];
 
+/** The parts that must pass on the commit of a release. */
+export const requiredParts: readonly Part[] = parts.filter(({ isNightlyOnly }) => !isNightlyOnly);
+
 export const smokeTests: readonly Step[] = parts.flatMap(({ steps }) =>
   steps.flatMap(({ smoke }) => (smoke ? { ...smoke, name: `smoke test of the long lane: ${smoke.name}` } : [])),
 );
@@ -169,9 +186,10 @@ export const smokeTests: readonly Step[] = parts.flatMap(({ steps }) =>
 export function selectParts(name: string): readonly Part[] {
   if (name === '') return parts;
   if (name === 'bed') return bedParts;
+  if (name === 'required') return requiredParts;
   const part = parts.find((each) => each.name === name);
   if (part === undefined)
-    throw new RangeError(`PART must be bed or one of ${parts.map((each) => each.name).join(', ')}`);
+    throw new RangeError(`PART must be bed, required or one of ${parts.map((each) => each.name).join(', ')}`);
   return [part];
 }
 
@@ -183,7 +201,7 @@ export function natsSearch(version: string, seeds: string): Step {
 export function twinRuns(seeds: string, kubernetes?: 'oldest'): Step {
   const name = kubernetes ? `twin runs on the ${kubernetes} Kubernetes` : 'twin runs';
   const env = kubernetes && { env: { KUBERNETES: kubernetes } };
-  return real({ ...suite(name, 'test/twins/main.ts', `--seeds=${seeds}`), ...env, shown: /^Twins: / });
+  return real({ ...suite(name, 'test/twins/main.ts', `--seeds=${seeds}`), ...env, shown: /^Twins: |^Known seed / });
 }
 
 /** `cells` is a regular expression for their names. With `--optional`, a missing promtool skips them instead of failing. */

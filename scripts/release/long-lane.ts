@@ -3,7 +3,6 @@ import { z } from 'zod';
 /** Returns the body of a GET request to GitHub's REST API. `path` is relative to the repository. */
 export type GitHubApi = (path: string) => unknown;
 
-const nullable = z.string().nullable();
 const runsSchema = z.object({
   workflow_runs: z.array(
     z.object({
@@ -11,20 +10,17 @@ const runsSchema = z.object({
       head_sha: z.string(),
       event: z.string(),
       html_url: z.string(),
-      status: nullable,
-      conclusion: nullable,
     }),
   ),
 });
-const jobsSchema = z.object({ jobs: z.array(z.object({ name: z.string(), conclusion: nullable })) });
+const jobsSchema = z.object({ jobs: z.array(z.object({ name: z.string(), conclusion: z.string().nullable() })) });
 
 type Job = z.infer<typeof jobsSchema>['jobs'][number];
-type Run = z.infer<typeof runsSchema>['workflow_runs'][number];
 
 /** The events whose runs check out `head_sha` itself. A pull request's run checks out a merge. */
 const events: ReadonlySet<string> = new Set(['schedule', 'workflow_dispatch']);
 
-/** The URL of a `test-long` run in which every part passed on this commit. Throws if none is found. */
+/** The URL of a `test-long` run in which these parts passed on this commit, whatever its other jobs did. Throws if none is found. */
 export function passedLongLane(api: GitHubApi, commit: string, parts: readonly string[]): string {
   if (!/^[\da-f]{40}$/.test(commit)) throw new Error(`"${commit}" is not a full commit hash.`);
   if (parts.length === 0) throw new Error('The long lane has no parts.');
@@ -33,9 +29,10 @@ export function passedLongLane(api: GitHubApi, commit: string, parts: readonly s
   );
   const problems: string[] = [];
   for (const run of runs.filter(({ head_sha, event }) => head_sha === commit && events.has(event))) {
-    const problem = problemOf(api, run, parts);
-    if (problem === undefined) return run.html_url;
-    problems.push(`${run.html_url}: ${problem}`);
+    const jobs = jobsOf(api, run.id);
+    const missing = parts.filter((part) => !jobs.some((job) => job.name === part && job.conclusion === 'success'));
+    if (missing.length === 0) return run.html_url;
+    problems.push(`${run.html_url}: no successful job for ${missing.join(', ')}`);
   }
   throw new Error(
     [
@@ -44,15 +41,6 @@ export function passedLongLane(api: GitHubApi, commit: string, parts: readonly s
       'Start it with `gh workflow run test-long.yml --ref TAG`, or rerun its failed jobs. Then rerun this job.',
     ].join('\n'),
   );
-}
-
-function problemOf(api: GitHubApi, { id, status, conclusion }: Run, parts: readonly string[]): string | undefined {
-  if (status !== 'completed') return `not finished (${status})`;
-  if (conclusion !== 'success') return `${conclusion}`;
-  // A run also succeeds if jobs were skipped.
-  const jobs = jobsOf(api, id);
-  const missing = parts.filter((part) => !jobs.some((job) => job.name === part && job.conclusion === 'success'));
-  return missing.length === 0 ? undefined : `no successful job for ${missing.join(', ')}`;
 }
 
 /** The jobs of all attempts, because the last may have rerun only those that failed. */

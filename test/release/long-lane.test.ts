@@ -9,7 +9,7 @@ import { passedLongLane } from '../../scripts/release/long-lane.ts';
 const commit = 'a'.repeat(40);
 const parts = ['etcd', 'search'];
 const passed = { status: 'completed', conclusion: 'success' };
-const job = (name: string, conclusion = 'success') => ({ ...passed, name, conclusion });
+const job = (name: string, conclusion: string | null = 'success') => ({ ...passed, name, conclusion });
 
 /** Each run passed in full, except as its fields say. */
 function check(...changes: readonly Readonly<Record<string, unknown>>[]): string {
@@ -28,7 +28,14 @@ function check(...changes: readonly Readonly<Record<string, unknown>>[]): string
 }
 
 test.each(['schedule', 'workflow_dispatch'])('a run that was started by %s and passed allows a release', (event) => {
-  expect(check({ conclusion: 'cancelled' }, { event })).toBe('run 1');
+  expect(check({ jobs: [job('etcd', 'cancelled')] }, { event })).toBe('run 1');
+});
+
+test.each([
+  ['failed', { conclusion: 'failure' }, 'failure'],
+  ['still runs', { status: 'in_progress', conclusion: null }, null],
+])('a part that is not required and %s does not block a release', (_, run, conclusion) => {
+  expect(check({ ...run, jobs: [job('etcd'), job('search'), job('twins', conclusion)] })).toBe('run 0');
 });
 
 test('a part may have passed in any attempt of the run', () => {
@@ -40,8 +47,8 @@ test.each([
   ['no run', [], 'gh workflow run'],
   ['a run of another commit', [{ head_sha: 'b'.repeat(40) }], 'has not passed'],
   ['a run of a pull request', [{ event: 'pull_request' }], 'has not passed'],
-  ['a run in progress', [{ status: 'in_progress', conclusion: null }], 'run 0: not finished'],
-  ['a failed run', [{ conclusion: 'failure' }], 'run 0: failure'],
+  ['a part in progress', [{ jobs: [job('etcd', null), job('search')] }], 'run 0: no successful job for etcd'],
+  ['a failed part', [{ jobs: [job('etcd', 'failure'), job('search')] }], 'run 0: no successful job for etcd'],
   ['a skipped part', [{ jobs: [job('etcd'), job('search', 'skipped')] }], 'no successful job for search'],
   ['two runs of one part each', [{ jobs: [job('etcd')] }, { jobs: [job('search')] }], 'no successful job for etcd'],
   ['an unexpected response', [{ jobs: 'none' }], 'expected array'],

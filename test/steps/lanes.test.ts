@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { core } from '../../scripts/lanes/core.ts';
 import { notRunBy, scenarioGroupsNotRunBy, scenariosOfNoStore, testFiles } from '../../scripts/lanes/coverage.ts';
 import { extended } from '../../scripts/lanes/extended.ts';
-import { parts, selectParts } from '../../scripts/lanes/long.ts';
+import { parts, requiredParts, selectParts } from '../../scripts/lanes/long.ts';
 import { selectSteps } from '../../scripts/lanes/select-steps.ts';
 import { schedule } from '../../scripts/steps/schedule.ts';
 import type { Step } from '../../scripts/steps/step.ts';
@@ -70,7 +70,14 @@ test('STEP selects from both lanes, with dependencies, and each step once', () =
   expect(() => selectSteps(both, 'no such step')).toThrow('No step matches');
 });
 
-test('PART=bed, search, exhaustive and planted together select every part once', () => {
-  expect(names(['bed', 'search', 'exhaustive', 'planted'].flatMap(selectParts))).toEqual(names(parts));
+test('a release requires every part but the random searches on real servers and the daily seeds', () => {
+  expect(names(parts.filter((part) => !requiredParts.includes(part)))).toEqual(['nats-search', 'twins', 'daily-seeds']);
+  expect(selectParts('required')).toEqual(requiredParts);
+  const words = requiredParts.flatMap(({ steps }) => steps.flatMap(({ args }) => args));
+  expect(words.filter((word) => /today|twins|nats-search/.test(word))).toEqual([]);
+});
+
+test('PART=bed and the parts of the simulation together select every part once', () => {
+  expect(names(['bed', 'search', 'daily-seeds', 'exhaustive', 'planted'].flatMap(selectParts))).toEqual(names(parts));
   expect(() => selectParts('none')).toThrow('PART must be');
 });

@@ -35,6 +35,7 @@ test.each([
   ['publish TAG=v1', "push.sh 'v1'"],
   ['test STEP=demo', "test.ts 'demo'"],
   ['test-long PART=bed', "test-long.ts 'bed'"],
+  ['test-release PART=etcd', "test-release.ts 'etcd'"],
   ['unit ONLY=quorum', '--testPathPatterns "quorum"'],
 ])('make %s passes its variables on', (line, command) => {
   expect(dryRun(line)).toContain(command);

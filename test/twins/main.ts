@@ -5,6 +5,8 @@ import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 
 import { seedsIn } from '../e2e/nats-search/tally.ts';
+import { compareWith } from '../known-failures/compare.ts';
+import { twinSeeds } from '../known-failures/seeds.ts';
 import { type Cluster, startCluster } from './cluster.ts';
 import { drawHistory } from './draw/history.ts';
 import { describeHistory } from './history.ts';
@@ -31,7 +33,7 @@ else await runAll();
 async function runAll(): Promise<void> {
   const cluster = await startCluster(resolve(options.product));
   setMaxListeners(0, cluster.signal);
-  const counts = { better: 0, equal: 0, worse: 0, unjudged: 0 };
+  const counts = { better: 0, equal: 0, worse: 0, known: 0, unjudged: 0 };
   const gate = new StartGate(cluster.bed.kube);
   const queue = seeds.values();
   const workers = seeds.slice(0, Number(options.jobs)).map(async () => {
@@ -44,13 +46,15 @@ async function runAll(): Promise<void> {
   await Promise.all(workers);
   if (cluster.signal.aborted) return;
   await cluster.bed.stop();
-  const { better, equal, worse, unjudged } = counts;
-  console.log(`Twins: ${better} better, ${equal} equal, ${worse} worse, ${unjudged} not judged`);
-  console.log(`${better + equal} passed, ${worse + unjudged} failed`);
+  const { better, equal, worse, known, unjudged } = counts;
+  console.log(
+    `Twins: ${better} better, ${equal} equal, ${worse} worse, ${known} known to be worse, ${unjudged} not judged`,
+  );
+  console.log(`${better + equal + known} passed, ${worse + unjudged} failed`);
   process.exitCode = worse + unjudged === 0 ? 0 : 1;
 }
 
-async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['verdict'] | 'unjudged'> {
+async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['verdict'] | 'known' | 'unjudged'> {
   const history = drawHistory(seed);
   const timeline = new Timeline();
   try {
@@ -62,7 +66,7 @@ async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['v
     if (guarded.acceptedRisk !== undefined) console.log(`  accepted: ${guarded.acceptedRisk}`);
     if (restarts.length > 0) console.log(`  the operator restarted at ${restarts.join('s, ')}s`);
     if (verdict === 'worse' || options.show) console.log(`${timeline.toString()}\n`);
-    return verdict;
+    return isKnown(seed, verdict === 'worse' ? reasons : []) ? 'known' : verdict;
   } catch (error) {
     if (!cluster.signal.aborted)
       console.log(
@@ -70,6 +74,20 @@ async function runAndPrint(cluster: Cluster, seed: number): Promise<Judgement['v
       );
     return 'unjudged';
   }
+}
+
+/** Whether the seed fell short only in the way that is listed for it. Prints the result of a listed seed. */
+function isKnown(seed: number, shortfalls: readonly string[]): boolean {
+  const entry = twinSeeds.find((each) => each.seed === seed);
+  if (!entry) return false;
+  const comparison = compareWith(entry, shortfalls);
+  const results = {
+    known: `is worse, as expected. ${entry.reason}`,
+    passes: 'is not worse. If that repeats, delete it from test/known-failures/seeds.ts.',
+    differs: 'is worse in another way.',
+  };
+  console.log(`Known seed ${seed} ${results[comparison]}`);
+  return comparison === 'known';
 }
 
 function describeOutcome({ isServing, isUpdated, isReady, kept, lost, outage, excused, idle }: Outcome): string {

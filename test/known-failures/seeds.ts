@@ -1,0 +1,72 @@
+/**
+ * Seeds that are known to fail, and why that is acceptable. Harm that the operator causes is never such a reason: fix it.
+ * Each entry names its failure, so that any other failure of the same seed is still reported.
+ */
+
+export interface KnownFailure {
+  readonly seed: number;
+  /** Matches each violation of a simulated seed, or each reason for which a guarded twin is judged worse. */
+  readonly failure: RegExp;
+  readonly reason: string;
+}
+
+const unknownHistory =
+  'A crash-looping etcd pod has no PVC, and the guard cannot verify that it never held data, so it holds the fix. ' +
+  'The pod is empty and could not rejoin with the fix either. The store keeps its quorum.';
+
+const behindUnreadyPod =
+  'Two pods run stray clusters. The guard gives one of them the fix, but that pod cannot rejoin, so the other waits ' +
+  'until the user repairs it. With OrderedReady, Kubernetes waits for such a pod too. The store keeps its quorum.';
+
+/** Seeds of the simulation with the disruption guard: `node test/simulation/search/replay.ts --guard --whole SEED`. */
+export const guardSeeds: readonly KnownFailure[] = [
+  { seed: 841_122, failure: /^L3: the fixed template does not reach arc-reader-0:/, reason: unknownHistory },
+  { seed: 842_379, failure: /^L3: the fixed template does not reach arc-1-10:/, reason: unknownHistory },
+  { seed: 842_058, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  { seed: 930_240, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  { seed: 940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  { seed: 940_068, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  {
+    seed: 842_059,
+    failure: /^D7: there is no quorum, and the budget does not protect arc-4$/,
+    reason:
+      'The user bypasses the guard, and every Arc pod becomes a cluster of its own. The closed budget omits the first ' +
+      'of them, which it takes for a former non-voter. That pod no longer serves the store, and keeps its PVC if evicted.',
+  },
+  {
+    seed: 841_350,
+    failure: /^D6: \S+ evicts arc-1:/,
+    reason:
+      'The user restarts the only etcd voter with an empty data directory, and the operator takes the new cluster for ' +
+      'the store. It later evicts an empty stray pod beside that cluster. Neither pod runs a member of the original one.',
+  },
+  {
+    seed: 840_334,
+    failure: /^S23: MembersInSync is True, although the pod of arc-1 is scaled away/,
+    reason:
+      'The user scales three Arc voters to one, and restarts that pod as an empty cluster of its own. Arc has no ' +
+      'cluster ID, so this looks like a recovery on one node, and the status trusts it. The operator removes nothing.',
+  },
+];
+
+const erasedLater =
+  'The data is on an emptyDir, so the rollout erases both twins. The guard holds it until the user bypasses the ' +
+  'warning, and by then the guarded twin has more writes to lose.';
+
+/** Seeds of the twin runs. Their verdicts vary with timing, so a pass is reported and does not fail the run. */
+export const twinSeeds: readonly KnownFailure[] = [
+  { seed: 84_042, failure: /^guarded lost \d+ of the writes/, reason: erasedLater },
+  { seed: 84_176, failure: /^guarded lost \d+ of the writes/, reason: erasedLater },
+  {
+    seed: 84_063,
+    failure: /^guarded is not updated$/,
+    reason: 'One of three voters has crashed, so the rollout waits for it instead of stopping a second voter.',
+  },
+  {
+    seed: 84_171,
+    failure: /^guarded (is not updated|has a missing or unready pod)$/,
+    reason:
+      'Kubernetes leaves crashed non-voters on a reverted template. The guard does not hold them, but the status does ' +
+      'not advise deleting them, and only the plain twin has a user who does so without advice.',
+  },
+];
