@@ -1,9 +1,7 @@
 import { quotedInteger } from '../src/api/crd.ts';
 import type { customResourceDefinition, StructuralSchema } from '../src/api/crd.ts';
 
-const columns = ['Field', 'Type', 'Description'];
-
-/** docs/reference/api.md: one row for each field, from the schema that the API server enforces. */
+/** docs/reference/api.md: one entry for each field, from the schema that the API server enforces. */
 export function apiPage(crd: ReturnType<typeof customResourceDefinition>): string {
   const { group, names, versions } = crd.spec;
   const sections = versions.map(({ name, schema }) => {
@@ -16,7 +14,7 @@ ${description} \`kubectl explain ${names.singular} --recursive\` shows the same 
 
 ## spec
 
-${table(rows('spec', properties.spec))}
+${fields('spec', properties.spec).join('\n')}
 
 ## Combinations
 
@@ -26,24 +24,19 @@ ${combinations('spec', properties.spec).join('\n')}
 
 ## status
 
-${table(rows('status', properties.status))}
+${fields('status', properties.status).join('\n')}
 `;
   });
   return `<!-- Generated from src/api by \`make generate\`; do not edit. -->\n\n${sections.join('\n')}`;
 }
 
-function table(lines: readonly string[]): string {
-  return [`| ${columns.join(' | ')} |`, `|${' --- |'.repeat(columns.length)}`, ...lines].join('\n');
-}
-
-function rows(path: string, schema: StructuralSchema): string[] {
+function fields(path: string, schema: StructuralSchema): string[] {
   // Only the operator writes the status, so users need not know what it requires.
   const required = new Set(path.startsWith('spec') ? schema.required : []);
   return Object.entries(schema.properties ?? {}).flatMap(([name, field]) => {
     const here = `${path}.${name}`;
-    const cells = [`\`${here}\`${required.has(name) ? ' (required)' : ''}`, typeName(field), field.description ?? ''];
-    const row = `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-    return [row].concat(rows(here, field), field.items ? rows(`${here}[]`, field.items) : []);
+    const entry = `- \`${here}\` (${typeName(field)}${required.has(name) ? '; required' : ''}): ${field.description ?? ''}`;
+    return [entry].concat(fields(here, field), field.items ? fields(`${here}[]`, field.items) : []);
   });
 }
 

@@ -49,7 +49,7 @@ const capabilities: readonly (readonly [string, (store: Store) => string])[] = [
   ['A removed pod rejoins with its old volume', (store) => yesNo(store.capabilities.rejoins)],
   ['Planned scaling removes a member before its pod stops', (store) => yesNo(store.capabilities.exitsWhenRemoved)],
   ['[`scaling.addMembers`](../guides/scaling.md)', (store) => yesNo(store.capabilities.addsLearners)],
-  ['[`removal.lostDisks`](../guides/lost-disks.md)', (store) => yesNo(store.capabilities.idBoundToVolume)],
+  ['[`removal.lostDisks`](../guides/replace-member.md#automatic-replacement)', (store) => yesNo(store.capabilities.idBoundToVolume)],
 ];
 
 /** docs/stores/README.md: versions, capabilities and access for every store. */
@@ -73,7 +73,9 @@ ${byStore(['Tested range', 'Real servers', 'Recordings', 'Source'], ({ versions 
 - **Recordings** are responses of real servers, which the driver tests replay.
 - **Source** means that the handlers the operator calls were compared between those releases, but not run.
 
-${byStore(['Differences between versions'], (_, type) => [sources[type].differences])}
+### Differences between versions
+
+${storeTypes.map((type) => `- **${stores[type].name}.** ${sources[type].differences}`).join('\n')}
 
 ## Capabilities
 

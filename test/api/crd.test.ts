@@ -54,9 +54,9 @@ test('every field has a description in full sentences', () => {
   expect(pathsWhere(({ path, schema }) => isNamed(path) && !schema.description?.endsWith('.'))).toEqual([]);
 });
 
-test('every field has a row in docs/reference/api.md', () => {
+test('every field has an entry in docs/reference/api.md', () => {
   const page = apiPage(crd);
-  expect(pathsWhere(({ path }) => isNamed(path) && !page.includes(`| \`${path}\``))).toEqual([]);
+  expect(pathsWhere(({ path }) => isNamed(path) && !page.includes(`- \`${path}\` (`))).toEqual([]);
 });
 
 test('the schema is structural', () => {

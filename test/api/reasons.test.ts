@@ -14,7 +14,7 @@ test.each(reasons)('%s is a valid condition reason, with a meaning and an option
 test('docs/reference/reasons.md explains every reason once', async () => {
   const page = await readFile(new URL('../../docs/reference/reasons.md', import.meta.url), 'utf8');
   expect(reasonsPage()).toContain(`these ${reasons.length} reasons`);
-  expect(page.match(/^\| `[A-Za-z]+`/gm)?.map((row) => row.slice(3, -1))).toEqual(
+  expect(page.match(/^- `[A-Za-z]+`/gm)?.map((entry) => entry.slice(3, -1))).toEqual(
     reasons.toSorted((a, b) => a.localeCompare(b, 'en')),
   );
 });

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 import { deletingCommandsIn } from './deleting-commands.ts';
+import { budgetCopySection } from './page-tests.ts';
 import { type Block, blocksOf, pages } from './pages.ts';
 import { paste } from './paste.ts';
 
@@ -25,8 +26,8 @@ const recoveries = ['docs/runbooks/recover-etcd.md', 'docs/runbooks/recover-vaul
 const shellBlocks = (page: string) => blocksOf(page).filter(({ language }) => language === 'sh');
 
 /** It deletes something, stops a whole store or resumes removals, or a later step relies on it. */
-function isDangerous({ page, text }: Block): boolean {
-  if (page === 'docs/guides/rollback.md') return text.includes('kubectl');
+function isDangerous({ page, section, text }: Block): boolean {
+  if (page === 'docs/reference/older-versions.md' || section === budgetCopySection) return true;
   return deletingCommandsIn(text).length > 0 || /--replicas=0|scale statefulset[^]*"suspend":false/.test(text);
 }
 

@@ -11,7 +11,8 @@ export const pageTests: Readonly<Record<string, string>> = {
   'docs/guides/tls-and-auth.md': 'test/documents/documents.check.ts',
   'docs/installation.md': 'test/documents/documents.check.ts',
   'docs/guides/protect.md': 'test/documents/protect.check.ts',
-  'docs/guides/rollback.md': 'test/e2e/installation/upgrade-and-rollback.ts',
+  'docs/guides/rollback.md': 'test/e2e/installation/installers.ts',
+  'docs/reference/older-versions.md': 'test/e2e/installation/upgrade-and-rollback.ts',
   'docs/guides/upgrade.md': 'test/e2e/installation/installers.ts',
   'docs/guides/scaling.md': 'test/e2e/scenarios/47-planned.ts',
   'docs/reference/rbac.md': 'test/documents/documents.check.ts',
@@ -68,6 +69,9 @@ export const rotationSections = {
   gradual: 'Rotate a CA without an outage',
   atOnce: 'Rotate a CA in one step',
 } as const;
+
+/** The section of docs/guides/disruption-guard.md that `test/e2e/installation/upgrade-and-rollback.ts` follows. */
+export const budgetCopySection = 'Restore a budget';
 
 /** Documented commands that no test runs as written, and why. */
 export const notRun: readonly { readonly line: RegExp; readonly why: string }[] = [

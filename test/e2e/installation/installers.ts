@@ -40,7 +40,7 @@ export function helmInstaller(bed: Bed, operator: Installation, released: Releas
       );
     },
     upgrade: () => followPage(bed, 'docs/guides/upgrade.md', 'With Helm', withHelm),
-    rollBack: () => followPage(bed, 'docs/guides/rollback.md', '4. Change the image', withHelm),
+    rollBack: () => followPage(bed, 'docs/guides/rollback.md', 'Change the image', withHelm),
   };
 }
 

@@ -21,7 +21,6 @@ import type { Installer } from './installers.ts';
 import type { Release } from './released-operator.ts';
 import type { StoreKind } from './store-kinds.ts';
 
-const rollbackPage = 'docs/guides/rollback.md';
 /** Holds RaftClusters that use every spec field between them. Their StatefulSets do not exist. */
 const specimens = 'specimens';
 const raftClusters = { apiVersion: 'raftcluster.dev/v1alpha1', kind: 'RaftCluster', namespace: specimens };
@@ -85,7 +84,7 @@ export async function upgradeAndRollBack(
   ]);
   expect(await withFindings(bed)).not.toEqual([]);
 
-  await followPage(bed, rollbackPage, '3. Set NATS and Weaviate RaftClusters to Observe', (script) => script);
+  await followPage(bed, 'docs/reference/older-versions.md', 'Roll back', (script) => script);
   await installer.rollBack();
   await onlyImage(operator, 'previous');
   await operator.kubectl('annotate', 'raft/arc', '-n', store.namespace, '--overwrite', `${requestAnnotation}=again`);
@@ -118,7 +117,7 @@ export async function upgradeAndRollBack(
 
   // The steps for older builds.
   await store.becomes('a budget for three live voters', ({ disruptionGuard }) => disruptionGuard?.minAvailable === 2);
-  await followPage(bed, rollbackPage, '1. Restore a budget', (script) => script);
+  await followPage(bed, 'docs/guides/disruption-guard.md', 'Restore a budget', (script) => script);
   await followPage(bed, 'docs/guides/disruption-guard.md', 'Lift every guard', (script) => script);
   await expectOneEviction(stage);
 }
