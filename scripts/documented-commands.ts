@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import { blocksOf, pages as usersPages } from '../test/documents/pages.ts';
+import { anchorsOf, blocksOf, pages as usersPages } from '../test/documents/pages.ts';
 import { exampleTests, notRun, pageTests } from '../test/documents/page-tests.ts';
 
 const targets = new Set([...readFileSync('Makefile', 'utf8').matchAll(/^([a-z0-9-]+):/gm)].map(([, name]) => name));
@@ -52,17 +52,10 @@ function shellBlocks(text: string): readonly string[] {
   return [...text.matchAll(/^ *```sh\n(.*?)^ *```/gms)].map(([, block = '']) => block);
 }
 
-/** The anchors that GitHub generates for a page's headings. Empty if the page does not exist. */
+/** The anchors of a page. Empty if the page does not exist. */
 function headings(page: string): ReadonlySet<string> {
   if (!existsSync(page)) return new Set();
-  return new Set(
-    [...readFileSync(page, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-      heading
-        .toLowerCase()
-        .replaceAll(/[^\p{L}\p{N}\- _]/gu, '')
-        .replaceAll(' ', '-'),
-    ),
-  );
+  return new Set(anchorsOf(readFileSync(page, 'utf8')));
 }
 
 /** Reports pages whose commands no test runs, and stale exceptions. */

@@ -49,7 +49,10 @@ const capabilities: readonly (readonly [string, (store: Store) => string])[] = [
   ['A removed pod rejoins with its old volume', (store) => yesNo(store.capabilities.rejoins)],
   ['Planned scaling removes a member before its pod stops', (store) => yesNo(store.capabilities.exitsWhenRemoved)],
   ['[`scaling.addMembers`](../guides/scaling.md)', (store) => yesNo(store.capabilities.addsLearners)],
-  ['[`removal.lostDisks`](../guides/replace-member.md#automatic-replacement)', (store) => yesNo(store.capabilities.idBoundToVolume)],
+  [
+    '[`removal.lostDisks`](../guides/replace-member.md#automatic-replacement)',
+    (store) => yesNo(store.capabilities.idBoundToVolume),
+  ],
 ];
 
 /** docs/stores/README.md: versions, capabilities and access for every store. */

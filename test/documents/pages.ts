@@ -32,3 +32,13 @@ export function blocksOf(page: string): readonly Block[] {
   }
   return blocks;
 }
+
+/** The anchors that GitHub generates for the headings in a text. */
+export function anchorsOf(text: string): readonly string[] {
+  return [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N}\- _]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+}

@@ -126,7 +126,7 @@ class Guide {
 
   async disableDeletionGuard(): Promise<void> {
     const [text = ''] = commandsUnder('docs/guides/deletion-guard.md', 'Tear down a store');
-    expect(await this.#clusters.paste(text.replace(' -n store', ''))).toMatchObject({ status: 0 });
+    expect(await this.#clusters.paste(text.replaceAll(' -n store', ''))).toMatchObject({ status: 0 });
   }
 
   #paste(text: string) {
