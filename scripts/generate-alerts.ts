@@ -47,6 +47,7 @@ function withExample(summary: string): string {
     '$labels.namespace': 'db',
     '$labels.name': 'arc',
     '$labels.reason': '`InvalidSpec`',
+    '$labels.certificate': 'server',
     '$labels.operation': 'eviction',
     '$labels.pod': 'raftcluster-operator-…',
     $value: '1',
