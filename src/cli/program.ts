@@ -22,6 +22,8 @@ import { complete, completionScript, shells } from './commands/completion.ts';
 import { explain } from './commands/explain.ts';
 import { init } from './commands/init.ts';
 import type { InitFlags } from './commands/init.ts';
+import { replace } from './commands/replace.ts';
+import type { ReplaceFlags } from './commands/replace.ts';
 import { restart } from './commands/restart.ts';
 import type { RestartFlags } from './commands/restart.ts';
 import { scan } from './commands/scan.ts';
@@ -43,9 +45,9 @@ Examples:
   kubectl raft scan -A
   kubectl raft status sts/etcd
   kubectl raft status sts/etcd --replicas=3
-  kubectl raft status sts/etcd --replace etcd-1
   kubectl raft init sts/etcd | kubectl apply -f -
   kubectl raft restart sts/etcd --outdated
+  kubectl raft replace sts/etcd --pod=etcd-1
 
 The connection flags of \`kubectl options\`, such as --as and --token, also apply.
 
@@ -74,7 +76,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .argument('[target...]', 'sts/NAME queries the pods, NAME reads a RaftCluster (default: list RaftClusters)')
     .option('-A, --all-namespaces', 'List the RaftClusters of all namespaces')
     .option('--replicas <n>', 'Preview a scale-down of the first StatefulSet', (text) => parseCount(text, '--replicas'))
-    .option('--replace <pod>', 'Preview giving this pod an empty volume, and print the commands', parsePod)
+    .option('--replace <pod>', 'Preview giving this pod an empty volume', parsePod)
     .option('--accept-data-loss', 'With --replace, accept the losses that it lists')
     .option('-w, --watch', 'Print a RaftCluster again whenever it changes');
   withStoreFlags(statusCommand)
@@ -150,6 +152,26 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
       await connected(async (session) => restart(session, parsed, flags));
     });
 
+  const replaceCommand = program
+    .command('replace')
+    .description('Give a pod an empty volume, and make it a member again')
+    .argument('<target...>', 'sts/NAME, or the NAME of a RaftCluster')
+    .requiredOption('--pod <name>', 'The pod. Several are replaced in turn', parsePods)
+    .option('--dry-run', 'Only print the plan')
+    .option('-y, --yes', 'Do not prompt for confirmation')
+    .option('--accept-data-loss', 'Accept the loss of the data that the plan lists')
+    .option('--script-joins', "Confirm that etcd's start script adds an empty pod to the existing cluster")
+    .option('--start-over', 'Replace the pod again, instead of waiting for an unfinished replacement')
+    .option('--no-wait', 'End once nothing is left to change, without waiting for the new member')
+    .option('--timeout <duration>', 'How long to wait for each step, or 0 for no limit (default: 30m)', parseTimeout)
+    .option('--plan <id>', 'Refuse unless status --replace would still print this plan');
+  withStoreFlags(replaceCommand)
+    .option('--token-file <path>', 'File with a token')
+    .action(async (targets: string[], flags: ReplaceFlags) => {
+      const parsed = parseTargets(targets, 'RaftCluster');
+      await connected(async (session) => replace(session, parsed, flags));
+    });
+
   addChangeCommands(program, connected);
 
   if (args[0] === '__complete') {
@@ -176,6 +198,11 @@ function parsePod(text: string): string {
   return parseName(text.replace(/^pods?\//, ''), 'pod');
 }
 
+/** For a flag that may be repeated, or list several pods. */
+function parsePods(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...new Set([...earlier, ...text.split(',').map((each) => parsePod(each.trim()))])];
+}
+
 /** The flags that take no value. */
 function switchesOf({ options, commands }: Command): readonly string[] {
   return [...options.flatMap(({ required, long }) => (required ? [] : (long ?? []))), ...commands.flatMap(switchesOf)];
@@ -183,7 +210,7 @@ function switchesOf({ options, commands }: Command): readonly string[] {
 
 function createProgram({ terminal }: Host): Command {
   return new Command('kubectl raft')
-    .description('Find dead Raft voters, and restart stores without breaking quorum.')
+    .description('Find dead Raft voters, and restart or replace pods without breaking quorum.')
     .option(
       '-n, --namespace <name>',
       'Namespace (default: from the context)',

@@ -31,6 +31,8 @@ export interface Preconditions {
   readonly resourceVersion?: string;
 }
 
+export type Deletion = ObjectKey & Preconditions & { readonly gracePeriodSeconds?: number };
+
 export interface ObjectKey {
   /** Absent for cluster-scoped kinds. */
   readonly namespace?: string;
@@ -178,12 +180,12 @@ export class KubeClient {
   }
 
   /** Fails with `conflict` if a precondition does not hold. */
-  async delete(resource: Resource, key: ObjectKey & Preconditions, options?: CallOptions): Promise<void> {
-    const { uid, resourceVersion, ...target } = key;
+  async delete(resource: Resource, key: Deletion, options?: CallOptions): Promise<void> {
+    const { uid, resourceVersion, gracePeriodSeconds, ...target } = key;
     const body =
-      (uid ?? resourceVersion) === undefined
+      (uid ?? resourceVersion ?? gracePeriodSeconds) === undefined
         ? {}
-        : bodyOf<k8s.DeleteOptions>()({ preconditions: { uid, resourceVersion } });
+        : bodyOf<k8s.DeleteOptions>()({ preconditions: { uid, resourceVersion }, gracePeriodSeconds });
     await this.#send(`DELETE ${describeTarget(resource, target)}`, 'DELETE', resource, target, { options, body });
   }
 

@@ -76,7 +76,7 @@ const pvcs: DeletionPolicy = {
   message: `This PVC holds the data of a member of a RaftCluster. ${annotateIt}`,
   refusal: interpolated(
     `PVC {${name}} holds the data of a member of RaftCluster ${raftCluster}, and its deletion cannot be undone. ` +
-      `To replace the volume, run ${suggestion('PreviewReplacement', { pods: ['variables.pod'] })} for the steps. ` +
+      `To replace the volume, run ${suggestion('ReplaceMember', { pods: ['variables.pod'] })}. ` +
       `After a scale-down, wait until the member is removed. ${override(suggestion('AllowPvcDeletion', { pvc: name }))}`,
   ),
 };

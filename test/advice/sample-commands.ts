@@ -40,8 +40,6 @@ export function samplesOf(kind: CommandKind, suffix = ''): readonly Command[] {
 function namesWith(suffix: string, isOn: boolean) {
   const named = (name: string) => name + suffix;
   const place = { namespace: named(sampleNamespace), pod: named('db-1'), container: named('store') };
-  const login = { user: named('root'), secret: named('login'), key: named('password') };
-  const files = { cacert: named('/tls/ca.crt') };
   return {
     ...place,
     raftCluster: named('db'),
@@ -59,24 +57,18 @@ function namesWith(suffix: string, isOn: boolean) {
     name: named('db-1'),
     names: [named('db-1')],
     member: named('8e9e05c52164694d'),
-    to: named('91bc3c398fb3c146'),
     address: named('http://db-0.db:8200'),
     peerUrl: named('http://db-1.db:2380'),
     values: ['a', 'b', 'c'].map(named),
     labelSelector: named('app=operator'),
-    target: named('sts/db'),
     store: [named('sts/db')],
     flags: [named('--token-secret=token')],
-    plan: named('plan'),
-    client: {
-      ...place,
-      endpoint: named('https://db-0.db:2379'),
-      files,
-      hasEndpointsVariable: isOn,
-      login: isOn ? login : undefined,
+    request: {
+      storageClassName: named('fast'),
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
     },
     replicas: 3,
-    waits: isOn,
     // The source chooses these.
     entry: 'context',
     folder: 'guard',

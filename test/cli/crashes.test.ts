@@ -38,7 +38,7 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
     test('the next step for an OOMKilled container is its memory limit', () => {
       const { ending, steps } = printed(outOfMemory);
       expect(steps[0]?.kind).toBe('RaiseMemoryLimit');
-      expect(ending).toMatch(/^(etcd-2: )?Raise the memory limit(?![^]*--replace)/);
+      expect(ending).toMatch(/^(etcd-2: )?Raise the memory limit(?![^]*raft replace)/);
     });
 
     test('the next step for a failing init container is its log', () => {

@@ -25,7 +25,7 @@ test('a short copy is a finding, whose step replaces that pod', async () => {
     nextStep: {
       cause: 'MessagesMissing',
       subjects: ['db-2'],
-      steps: [{ command: expect.stringMatching(/status sts\/db .*--replace db-2$/) }],
+      steps: [{ command: expect.stringMatching(/replace sts\/db .*--pod=db-2$/) }],
     },
   });
 });

@@ -16,17 +16,16 @@ import { verifiedBy } from '../membership/proof.ts';
 // A diagnosis is the cause of the operator's first finding, and the kinds of its steps with the containers that they name.
 
 const hangs = 'PodSilent: RestartPods';
-const lostDisk = (log = 'ShowPreviousLog') =>
-  `MayHaveLostDisk: PreviewReplacement, ${log}, RemoveEtcdMemberAndDeletePod`;
+const lostDisk = (log = 'ShowPreviousLog') => `MayHaveLostDisk: ReplaceMember, ${log}, RemoveEtcdMemberAndDeletePod`;
 const cannotStart = 'PodNotRunning: DescribePod';
-const nodeMatters = 'PodNotRunning: PreviewReplacement, DescribePod';
+const nodeMatters = 'PodNotRunning: ReplaceMember, DescribePod';
 const notStarted = 'PodNotStarted: DescribePod';
 const outOfMemory = 'OutOfMemory: RaiseMemoryLimit, RestartPods';
 const initFails = 'InitContainerFails: ShowInitLog volume-permissions';
 const sidecarFails = (name: string) => `SidecarFails: ShowInitLog ${name}`;
 const besideStore = (name: string) => `${sidecarFails(name)}, RestartPods`;
 /** The second exit in a row, before the restarts amount to a loop. */
-const crashed = (log = 'ShowPreviousLog') => `PodNotRunning: PreviewReplacement, ${log}`;
+const crashed = (log = 'ShowPreviousLog') => `PodNotRunning: ReplaceMember, ${log}`;
 /** Any pod may pass through these: it has not started, it restarts or stops, or it runs and has yet to respond. */
 const transitions = ['InRange: LookAtEvents', 'InRange: LookAtPod', hangs];
 

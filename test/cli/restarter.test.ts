@@ -207,7 +207,7 @@ test('a second restart is refused while the first renews the Lease', async () =>
   const first = new RestartLease(harness.session, set);
   await first.acquire(harness.interruption.signal);
   harness.onSleep = async () => first.renew();
-  await expect(harness.run()).rejects.toThrow('Another restart of StatefulSet arc is running');
+  await expect(harness.run()).rejects.toThrow('Another restart or replacement of StatefulSet arc is running');
   expect(harness.calls).toEqual([]);
   await expect(first.renew()).resolves.toBeUndefined();
 });

@@ -92,7 +92,7 @@ describe('the deletion guard', () => {
     const refusals = await listed.refusals('pasted');
     expect(refusals).toEqual([
       expect.stringMatching(
-        /^PVC data-etcd-1 holds .* RaftCluster etcd.* `kubectl raft status etcd -n pasted --replace etcd-1`/,
+        /^PVC data-etcd-1 holds .* RaftCluster etcd.* `kubectl raft replace etcd -n pasted --pod=etcd-1`/,
       ),
       expect.stringMatching(/^Namespace pasted holds .* RaftCluster etcd.* no longer need the data, first run /),
       expect.stringMatching(/^Pod etcd-1 is a voter .* `kubectl raft restart sts\/etcd --pod=etcd-1 -n pasted`\./),

@@ -1,4 +1,4 @@
-import type { Replacement } from '../../src/cli/replace/replacement.ts';
+import type { Replacement } from '../../src/cli/replace/preview.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
 import { shell } from '../e2e/plugin/shell.ts';
 import { type Advice, firstAdvice, isOf } from '../twins/advice.ts';
@@ -13,7 +13,7 @@ const GIVE_UP = 75;
 /** Seconds after which a repair that keeps replacing pods has failed. */
 const LIMIT = 240;
 /** The preview changes nothing itself, but has commands that do. The user confirms the risks of a bypass. */
-const HABITS = { follows: ['PreviewReplacement'], confirms: ['BypassGuard'] } as const;
+const HABITS = { follows: ['ReplaceMember'], confirms: ['BypassGuard'] } as const;
 
 export interface Repair {
   /** What the user did. */

@@ -46,7 +46,7 @@ spec:
       messageExpression: |-
         'PVC ' +
         oldObject.metadata.name + ' holds the data of a member of RaftCluster ' +
-        params.metadata.name + ', and its deletion cannot be undone. To replace the volume, run `kubectl raft status ' + params.metadata.name + ' -n ' + request.namespace + ' --replace ' + variables.pod + '` for the steps. After a scale-down, wait until the member is removed. To allow the deletion anyway, run `kubectl annotate pvc ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
+        params.metadata.name + ', and its deletion cannot be undone. To replace the volume, run `kubectl raft replace ' + params.metadata.name + ' -n ' + request.namespace + ' --pod=' + variables.pod + '`. After a scale-down, wait until the member is removed. To allow the deletion anyway, run `kubectl annotate pvc ' + oldObject.metadata.name + ' -n ' + request.namespace + ' --overwrite --field-manager=raft-manual raftcluster.dev/allow-deletion=true`.'
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -9,7 +9,6 @@ import { memberCommands } from './commands/members.ts';
 import { networkCommands } from './commands/network.ts';
 import { installationCommands } from './commands/plugin/installation.ts';
 import { replacementCommands } from './commands/plugin/replacement.ts';
-import { storeClientCommands } from './commands/plugin/store-clients.ts';
 import { usageCommands } from './commands/plugin/usage.ts';
 import { policyCommands } from './commands/policies.ts';
 import { repairCommands } from './commands/repairs.ts';
@@ -31,7 +30,6 @@ const builders = {
   ...usageCommands,
   ...installationCommands,
   ...replacementCommands,
-  ...storeClientCommands,
   ...policyCommands,
   ...reportCommands,
   ...networkCommands,

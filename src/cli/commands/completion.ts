@@ -46,6 +46,7 @@ const argumentSources: Readonly<Record<string, readonly Source[]>> = {
   status: [sets, clusters],
   init: [sets],
   restart: [sets],
+  replace: [sets, clusters],
   suspend: [clusters],
   resume: [clusters],
   reconcile: [clusters],

@@ -1,10 +1,9 @@
 import type { Message } from '../../api/advice/message.ts';
-import { step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
-import { inTermsOfFlags } from '../io/arguments.ts';
+import { inTermsOfFlags, timeoutOf } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
@@ -15,8 +14,9 @@ import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { notesOf } from '../report/data.ts';
 import { reportFromPods } from '../report/from-pods.ts';
+import { firstPoll } from '../restart/first-poll.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
-import { RestartLease } from '../restart/lease.ts';
+import { leasesOf } from '../restart/lease.ts';
 import { stalledChange } from '../restart/operator-facts.ts';
 import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
 import { lostMember } from '../restart/rejoin.ts';
@@ -24,7 +24,6 @@ import { Restarter } from '../restart/restarter.ts';
 import { selectPods } from '../restart/selection.ts';
 import type { SelectionFlags } from '../restart/selection.ts';
 import { Store } from '../restart/store.ts';
-import type { Poll } from '../restart/store.ts';
 import { streamWarnings } from '../restart/streams.ts';
 
 export interface RestartFlags extends StoreFlags, SelectionFlags {
@@ -37,8 +36,6 @@ export interface RestartFlags extends StoreFlags, SelectionFlags {
   /** Milliseconds. Zero means no limit. */
   readonly timeout?: number;
 }
-
-const defaultTimeout = 1_800_000;
 
 /** What `-o json` prints. */
 interface Report {
@@ -90,9 +87,7 @@ async function planAndRun(
     throw new Refusal(sentences(...notesOf(found), 'It has no quorum to protect. Restart it with kubectl.'));
   const store = new Store(session, inspection, named, flags.dataDir);
   const first = await firstPoll(session, store, inspection.discovered.group[0].set.name);
-  // In the same order for every user, so that one of two gets them all.
-  const sets = [...first.snapshot.sets.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const leases = sets.map((set) => new RestartLease(session, set));
+  const leases = leasesOf(session, first.snapshot);
   const earlier = await Promise.all(leases.map(async (lease) => ({ set: lease.set.name, ...(await lease.read()) })));
   const unfinished = new Map(flags.startOver ? [] : earlier.map((each) => [each.set, each.unfinished]));
   const requested = selectPods(first.snapshot, named, flags, unfinished, clock.now().wall);
@@ -111,7 +106,8 @@ async function planAndRun(
   if (hooks.length > 0 && (flags.yes || flags.dryRun) && !flags.allowPrestopHook) throw new Refusal(hookRefusal);
 
   if (flags.dryRun) {
-    if (earlier.some(({ isHeld }) => isHeld)) throw new Refusal('Another restart is running, or was killed.');
+    if (earlier.some(({ isHeld }) => isHeld))
+      throw new Refusal('Another restart or replacement is running, or was killed.');
     if (next.kind === 'waiting') {
       const wait =
         lostMember(poll.cluster, selection)?.message ?? stalledChange(poll) ?? explain(next.message, poll.cluster);
@@ -120,7 +116,7 @@ async function planAndRun(
     return order.length > 0 ? 'Dry run: nothing was changed.' : 'No pod needs a restart.';
   }
   if (order.length > 0 && !flags.yes) await confirm(session, named, hooks.length > 0);
-  const timeout = flags.timeout === 0 ? Infinity : (flags.timeout ?? defaultTimeout);
+  const timeout = timeoutOf(flags);
   const interrupted = session.interruption?.() ?? new AbortController().signal;
   const options = { session, store, leases, selection, timeout, interrupted, log };
   const restarter = new Restarter(options);
@@ -131,24 +127,6 @@ async function planAndRun(
   });
   const hasRestarted = restarter.evicted.length > 0 || requested.notes.length > 0;
   return hasRestarted ? describeDone(selection) : 'No pod needs a restart.';
-}
-
-/** Right after an upgrade, the controller may not have reported the new revision yet. */
-async function firstPoll({ clock, namespace }: Session, store: Store, raftCluster: string): Promise<Poll> {
-  const status = step({ kind: 'ShowStatus', namespace, raftCluster }, { lead: 'For details, run' });
-  for (let attempt = 0; attempt < 10; attempt++, await clock.sleep(1000)) {
-    const poll = await store.poll();
-    const {
-      state: { problem },
-      settings,
-    } = poll.cluster.context;
-    const credentialFlag = settings.store.auth.password ? '--password-secret' : '--token-secret';
-    if (problem?.reason === 'AdminUnauthorized' || problem?.reason === 'AdminForbidden')
-      throw new CommandError(text`The store needs valid credentials: pass ${credentialFlag}. ${status}`);
-    const sets = [...poll.snapshot.sets.values()];
-    if (sets.every((set) => set.observedGeneration >= set.generation && set.revision !== undefined)) return poll;
-  }
-  throw new CommandError('The StatefulSet controller has not processed the latest spec.');
 }
 
 async function confirm({ prompt, namespace }: Session, named: readonly string[], hasHook: boolean): Promise<void> {

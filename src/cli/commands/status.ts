@@ -34,9 +34,9 @@ import { withWaiting } from '../report/waiting.ts';
 import type { Session } from '../kube/session.ts';
 import { withSetup } from '../setup/setup.ts';
 import { statusReplace } from './status-replace.ts';
-import type { ReplaceFlags } from './status-replace.ts';
+import type { PreviewFlags } from './status-replace.ts';
 
-export interface StatusFlags extends ReplaceFlags {
+export interface StatusFlags extends PreviewFlags {
   readonly replicas?: number;
   readonly watch?: true;
 }

@@ -10,7 +10,6 @@ import { Observer } from '../../controller/observe/observer.ts';
 import { ObjectStore } from '../../kube/watch/object-store.ts';
 import { buildContext } from '../../membership/assess/build-context.ts';
 import { decide } from '../../membership/decide.ts';
-import type { TransferLeadership } from '../../membership/model/action.ts';
 import type { Member } from '../../membership/model/evidence.ts';
 import { podOfMember } from '../../membership/model/identity.ts';
 import { exceededReplicaLimit } from '../../membership/model/replica-limit.ts';
@@ -20,7 +19,7 @@ import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient } from '../../ports/http.ts';
-import type { AdminNode, StoreDriver, TransferResult } from '../../stores/common/driver.ts';
+import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
 import { profiles } from '../discover/stores.ts';
 import { CommandError } from '../io/outcome.ts';
@@ -136,24 +135,27 @@ function withStorageCheck(driver: StoreDriver): StoreDriver {
   };
 }
 
-/** The only change that the plugin sends to a store. */
-export async function transferLeadership(query: Query, { leader, to }: TransferLeadership): Promise<TransferResult> {
+/** The only way in which the plugin changes a store. Undefined if the pod has no address, or no longer leads. */
+export async function withLeader<T>(
+  query: Query,
+  leader: string,
+  change: (node: AdminNode, driver: StoreDriver) => Promise<T>,
+): Promise<T | undefined> {
   const http = createTunnelClient(query.tunnels, tlsOf(query));
   const sending: HttpClient = {
     send: async (request) => http.send(request),
-    sendNow: async (request) => http.send(request),
+    sendNow: async (request, mayStillSend) => (mayStillSend() ? http.send(request) : { notSent: 'tooLate' }),
     stream: async (request) => http.stream(request),
     close: async () => http.close(),
   };
   const access = adminAccess(query, sending);
-  const pod = query.snapshot.pods.get(leader.pod);
+  const pod = query.snapshot.pods.get(leader);
   try {
-    if (!pod || pod.ip === null) return { kind: 'notSent', message: 'The pod has no address.' };
-    const node = access.readNode({ ...pod, ip: pod.ip }, new AbortController().signal);
-    // The read signs in, if the store needs that.
-    await access.driver.read(node);
-    const result = await access.driver.transferLeadership?.(node, to, () => true);
-    return result ?? { kind: 'notSent', message: 'The store has no API for it.' };
+    if (!pod || !isAddressed(pod)) return undefined;
+    const node = access.removeNode(pod, new AbortController().signal);
+    // The read also signs in, if the store needs that.
+    const result = await access.driver.read(node);
+    return result.kind === 'view' && result.view.role === 'Leader' ? await change(node, access.driver) : undefined;
   } finally {
     await http.close();
   }

@@ -1,15 +1,22 @@
 import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
+import type { AdminNode } from '../../stores/common/driver.ts';
 import { drivers } from '../../stores/drivers.ts';
 import type { Session } from '../kube/session.ts';
 import type { Inspection } from './inspect.ts';
 import { withNodes } from './observe.ts';
 import { Tunnels } from './tunnels.ts';
 
-/** With the groups that only stopped members hold. Undefined if the store has no replica groups. */
+interface Extras {
+  readonly withConsumers?: boolean;
+  /** The groups that only stopped members hold. Listing them needs the client port. */
+  readonly withHidden?: boolean;
+}
+
+/** Undefined if the store has no replica groups. */
 export async function readPlacement(
   { forward, clock }: Session,
   inspection: Inspection,
-  withConsumers: boolean,
+  { withConsumers = false, withHidden = false }: Extras,
 ): Promise<ReplicaPlacement | undefined> {
   const { access, context, snapshot, discovered } = inspection;
   const { readReplicas } = drivers[access.spec.store.type];
@@ -19,9 +26,14 @@ export async function readPlacement(
   try {
     await tunnels.prepare(responding, discovered.port);
     return await withNodes({ ...access, tunnels, clock }, responding, async (nodes) =>
-      readReplicas(nodes, withConsumers, (delay) => clock.sleep(delay)),
+      readReplicas(withHidden ? nodes : nodes.map(withoutClientPort), withConsumers, (delay) => clock.sleep(delay)),
     );
   } finally {
     tunnels.close();
   }
+}
+
+function withoutClientPort(node: AdminNode): AdminNode {
+  const { messaging: _, ...rest } = node;
+  return rest;
 }

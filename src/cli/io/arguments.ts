@@ -151,3 +151,8 @@ function withFlags(words: string): string {
     (field, path: string) => flagsByField[path.replace(/\[\d+\]/, '[]')] ?? field,
   );
 }
+
+/** The milliseconds of `--timeout`, for which zero means no limit. */
+export function timeoutOf({ timeout = 1_800_000 }: { readonly timeout?: number }): number {
+  return timeout === 0 ? Infinity : timeout;
+}

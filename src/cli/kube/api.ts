@@ -4,7 +4,7 @@ import { createHttpClient } from '../../http/client.ts';
 import { bodyOf } from '../../kube/body.ts';
 import type { Exact, Patch, Writable } from '../../kube/body.ts';
 import { KubeClient } from '../../kube/kube-client.ts';
-import type { ObjectKey, PatchOptions, Preconditions, Selection } from '../../kube/kube-client.ts';
+import type { Deletion, ObjectKey, PatchOptions, Selection } from '../../kube/kube-client.ts';
 import type { KubeConnection } from '../../kube/kube-config.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { field, received } from '../../kube/kube-object.ts';
@@ -167,7 +167,7 @@ export class Api {
   }
 
   /** Succeeds if the object is already gone. */
-  async delete(resource: Resource, key: ObjectKey & Preconditions & { readonly uid: string }): Promise<void> {
+  async delete(resource: Resource, key: Deletion & { readonly uid: string }): Promise<void> {
     await this.#call('write', async (options) => this.#client.delete(resource, key, options)).catch(
       (error: unknown) => {
         if (error instanceof KubeError && error.status === 404) return;

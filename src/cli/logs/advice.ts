@@ -89,14 +89,14 @@ function revised(
   return isEmpty(rest) && !isEmpty(finding) ? [] : [rest];
 }
 
-/** The preview only reads, and judges the replacement without any log. A new template may still be the cause. */
+/** The command judges the replacement itself, without any log. A new template may still be the cause. */
 function withCertainReplacement(finding: ReportFinding, pod: string): ReportFinding {
   const index = finding.steps.findIndex((each) => isOn(pod, each) && isReplacement(each));
   if (index === -1) return finding;
   const wording =
     index === 0
-      ? { condition: undefined, lead: 'Get the steps that replace its member from' }
-      : { condition: 'Otherwise', lead: 'get the steps that replace its member from' };
+      ? { condition: undefined, lead: 'Replace its member with' }
+      : { condition: 'Otherwise', lead: 'replace its member with' };
   return {
     ...finding,
     steps: finding.steps.flatMap((each, at) => {
@@ -111,7 +111,7 @@ function isOn(pod: string, { command }: Step): boolean {
 }
 
 function isReplacement({ command }: Step): boolean {
-  return command.kind === 'PreviewReplacement';
+  return command.kind === 'ReplaceMember';
 }
 
 function isLogStep({ command }: Step): boolean {

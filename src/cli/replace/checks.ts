@@ -9,6 +9,7 @@ import { hasShortCopy } from '../../membership/data/fuller-copies.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import type { StopRisk } from '../../membership/data/data-policy.ts';
 import type { CheckTable } from '../../membership/model/check.ts';
+import { isDesired } from '../../membership/model/observation.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { setInRollout } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import { replacementHold } from '../../membership/plan/disruption/restart/replacement.ts';
@@ -33,11 +34,12 @@ export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> =
   ['nothingElseChanges', nothingElseChanges],
   ['oldProcessStops', oldProcessStops],
   ['podMayStop', podMayStop],
+  ['othersStayed', othersStayed],
 ];
 
 /** The store as the stop rule sees it, with only this pod still to be restarted. */
-export function rolloutOf({ cluster, pod, inspection, operator }: Subject): RolloutContext {
-  const restart = { scope: [pod.name], selected: new Set([pod.uid]), nonMembers: nonMemberPods(cluster) };
+export function rolloutOf({ cluster, pod, inspection, operator, removed }: Subject): RolloutContext {
+  const restart = { scope: [pod.name], selected: new Set([pod.uid]), nonMembers: nonMemberPods(cluster), removed };
   return asRollout(cluster, { ...restart, ...inspection, operator, failingSince: undefined, now: cluster.context.now });
 }
 
@@ -115,10 +117,29 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
   return unsafe(`Kubernetes cannot stop pod ${pod.name}, and the store still hears from it. Power its node off first.`);
 }
 
-function podMayStop({ workload: { set }, pod }: Subject, rolling: RolloutContext): Objection | undefined {
+function podMayStop({ workload, pod, staysStopped }: Subject, rolling: RolloutContext): Objection | undefined {
+  // The order in which Kubernetes creates pods matters only once this one is released.
+  const set = staysStopped === true ? { ...workload.set, isParallel: true } : workload.set;
   const hold = replacementHold({ set, pod }, rolling);
   if (hold?.failingPod === undefined) return hold && unsafe(explain(hold.message, rolling));
   return unsafe(`Pod ${hold.failingPod} ${symptomOf(hold.failingPod, rolling)}. Repair or replace that pod first.`);
+}
+
+/** The rule lets a stopped pod go beside other failures. One that we have stopped may still be needed, and can return. */
+function othersStayed({ pod, wasStopped, volumes }: Subject, rolling: RolloutContext): Objection | undefined {
+  if (!wasStopped || volumes.data.every(({ isDeleting }) => isDeleting)) return undefined;
+  const { context, assessments } = rolling;
+  const lagging = dataPolicyOf(context).laggingVoters(context);
+  const failed = assessments.find(
+    ({ target: { id, kind, podOrdinal, pod: name } }) =>
+      kind === 'voter' &&
+      name !== pod.name &&
+      isDesired(podOrdinal, context.facts) &&
+      (!context.raft.live.has(id) || lagging.includes(id)),
+  );
+  return (
+    failed && unsafe(`Voter ${labelOf(failed.target)} is down or behind, so the data of ${pod.name} may be needed.`)
+  );
 }
 
 /** What may exist only on the pod's volume. */

@@ -1,63 +1,70 @@
 /** An etcd member's ID belongs to its volume, so the old member is removed before the pod starts on an empty one. */
-import type { OtherCommand } from '../../api/advice/command.ts';
-import type { Etcdctl } from '../../api/advice/commands/plugin/store-clients.ts';
-import { text } from '../../api/advice/text.ts';
-import { stores } from '../../api/stores.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { sentences, text } from '../../api/advice/text.ts';
 import { labelOf } from '../../api/text.ts';
-import { memberNameOf, templateProblem } from '../../membership/assess/rejoining.ts';
+import type { ClusterAssessment } from '../../membership/assess/assess.ts';
+import { templateProblem } from '../../membership/assess/rejoining.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { alarmAdvice } from '../../membership/diagnose/pods/alarms.ts';
-import type { Alarm } from '../../membership/model/evidence.ts';
+import type { Member } from '../../membership/model/evidence.ts';
+import { podOfMember } from '../../membership/model/identity.ts';
+import { isDesired } from '../../membership/model/observation.ts';
+import type { SetFacts } from '../../membership/model/observation.ts';
 import { peerUrlOf } from '../../membership/model/peer-address.ts';
-import { settingsOf } from '../../membership/model/settings.ts';
-import { peerOf, unsafe, unverified } from './procedure.ts';
+import type { Operator } from '../restart/operator-facts.ts';
+import { unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
+import { inOrder, requestStep } from './request.ts';
+import type { Request } from './request.ts';
 import type { Subject } from './subject.ts';
 
 export function etcdProcedure(subject: Subject): Procedure | Objection {
-  const objection = startupObjection(subject) ?? alarmObjection(subject);
-  if (objection) return objection;
-  const { pod, members, workload, cluster } = subject;
-  const peer = peerOf(subject);
-  const client = etcdctlIn(subject, peer.pod, peer.id);
+  const { pod, members, workload, cluster, record, request, isLive } = subject;
   // A member that was added and never started is the pod's next one.
-  const old = members.find(({ neverRan }) => neverRan !== true);
-  const isLeader = old !== undefined && cluster.context.state.leader?.pod === pod.name;
-  const preparation: readonly OtherCommand[] = isLeader
-    ? [{ kind: 'ExecEtcdMoveLeader', client: etcdctlIn(subject, peer.pod, old.id), to: peer.id }]
-    : [];
-  const removal: readonly OtherCommand[] = [
-    ...(old ? [{ kind: 'ExecEtcdRemoveMember', client, member: old.id, isLive: subject.isLive } as const] : []),
-    ...(alarmsOf(subject) === undefined ? [] : [{ kind: 'ExecEtcdDisarmAlarms', client } as const]),
-  ];
-  if (workload.set.startup?.kind === 'joinsFixedPeers') {
-    const joining = fixedPeerJoining(subject, client);
-    return 'verdict' in joining
-      ? joining
-      : { ...joining, preparation, removal: [...removal, ...(joining.removal ?? [])] };
-  }
-  const down = downVoter(subject);
-  const when = down ? `, once ${labelOf(down)} is live or replaced too` : '';
-  const notes = [`The start script adds the empty pod as a new member${when}.`];
-  // Such a script would discard the old data and join again on the old volume, just before that is deleted.
-  const stopsFirst = workload.set.startup?.kind === 'repairsItself';
-  if (!stopsFirst) return { notes, preparation, removal };
-  return {
-    notes,
-    preparation: isLeader ? preparation : [{ kind: 'ExecEtcdListMembers', client }],
-    stopsFirst,
-    removal,
-  };
+  const removal = members.find(({ neverRan }) => neverRan !== true)?.id;
+  const old = removal ?? record?.member;
+  const objection = startupObjection(subject) ?? alarmObjection(old, subject);
+  if (objection) return objection;
+  const hasFixedPeers = workload.set.startup?.kind === 'joinsFixedPeers';
+  const blocker = blockingVoter(cluster, request);
+  // A live member would be removed for nothing.
+  if (blocker !== undefined && (hasFixedPeers || isLive)) return unsafe(blocker);
+  const changes = { removal, alarm: cluster.context.state.leader?.view.alarms && old };
+  if (!hasFixedPeers)
+    return { ...changes, notes: [sentences('The start script adds the empty pod as a new member.', blocker)] };
+  if (!managesLearner(workload.set, subject.operator))
+    return { ...changes, notes: ['The operator adds the empty pod as a learner, and promotes it.'] };
+  const added = members.find(({ neverRan }) => neverRan === true);
+  if (added?.suffrage === 'Voter')
+    return { ...changes, notes: ['The empty pod starts as the member that was added for it.'] };
+  const notes = ['The empty pod is added as a learner, and promoted once it has caught up.'];
+  if (added) return { ...changes, notes };
+  const { raft, settings } = cluster.context;
+  const learner =
+    members[0]?.peerUrl ?? record?.peerUrl ?? peerUrlOf(pod.name, workload.set.name, raft.configuration, settings);
+  if (learner === undefined) return unverified(`The peer URL of ${pod.name} cannot be derived from the members.`);
+  return { ...changes, notes, learner };
 }
 
-function startupObjection({ workload: { set }, ordinal, pod, cluster }: Subject): Objection | undefined {
+/** Without a start script, the pod joins as a learner, which does not count towards quorum while it starts. */
+export function managesLearner(set: SetFacts, operator: Operator | undefined): boolean {
+  return set.startup?.kind === 'joinsFixedPeers' && operator?.addsMembersOf !== set.name;
+}
+
+function startupObjection({ workload: { set }, ordinal, pod, cluster, request }: Subject): Objection | undefined {
   const problem = templateProblem(set, ordinal, cluster.context);
   if (problem !== undefined) return unsafe(explain(problem, cluster));
-  if (set.startup === undefined || set.startup.kind === 'bootstraps')
+  if (!request.scriptJoins && (set.startup === undefined || set.startup.kind === 'bootstraps')) {
+    const confirmed = requestStep(set.namespace, { ...request, scriptJoins: true }, { lead: 'Then run' });
     return unverified(
-      'The pod template does not show that an empty pod joins the cluster instead of starting a second one. ' +
-        'Check that yourself, and follow docs/guides/replace-member.md#unknown-start-scripts.',
+      sentences(
+        'The pod template does not show that an empty pod joins the cluster instead of starting a second one.',
+        'Confirm that on an empty volume, the start script runs `member add` and starts etcd with',
+        '`--initial-cluster-state=existing`.',
+        confirmed,
+      ),
     );
+  }
   // Without a `rollingUpdate` block, Kubernetes recreates pods from the old template until the rollout reaches them.
   const keepsTemplate =
     set.strategy !== 'OnDelete' && (ordinal < set.start + set.partition || set.isUnpartitioned === true);
@@ -68,85 +75,37 @@ function startupObjection({ workload: { set }, ordinal, pod, cluster }: Subject)
   );
 }
 
-function alarmsOf({ cluster }: Subject): readonly Alarm[] | undefined {
-  return cluster.context.state.leader?.view.alarms;
-}
-
 /** A new member would copy the fault of another one, so the only alarm that is allowed is this member's own corruption. */
-function alarmObjection(subject: Subject): Objection | undefined {
-  const alarms = alarmsOf(subject);
+function alarmObjection(member: string | undefined, { cluster: { context }, pod }: Subject): Objection | undefined {
+  const alarms = context.state.leader?.view.alarms;
   if (alarms === undefined) return undefined;
   const isOwn = alarms.every(
-    ({ name, members }) =>
-      name === 'CORRUPT' && members.length === 1 && subject.members.some(({ id }) => id === members[0]),
+    ({ name, members }) => name === 'CORRUPT' && members.length === 1 && members[0] === member,
   );
-  const remedy = alarmAdvice(alarms, subject.cluster.context.settings, false);
-  return isOwn ? undefined : unsafe(text`Replacing ${subject.pod.name} does not clear this alarm. ${remedy}`);
+  const remedy = alarmAdvice(alarms, context.settings, false);
+  return isOwn ? undefined : unsafe(text`Replacing ${pod.name} does not clear this alarm. ${remedy}`);
 }
 
-/** etcd adds no member while another voter is down. */
-function downVoter({ cluster: { context }, members }: Subject) {
-  const { configuration, live } = context.raft;
-  return configuration.find((each) => each.suffrage === 'Voter' && !live.has(each.id) && !members.includes(each));
+/** etcd adds no member while any of these is listed. */
+export function downVoters({ context: { raft } }: ClusterAssessment): readonly Member[] {
+  return raft.configuration.filter(({ id, suffrage }) => suffrage === 'Voter' && !raft.live.has(id));
 }
 
-/** Without a start script, the member is added as a learner, which does not count towards quorum while its pod starts. */
-function fixedPeerJoining(subject: Subject, client: Etcdctl): Procedure | Objection {
-  const { workload, pod, ordinal, members, cluster } = subject;
-  const { raft, settings } = cluster.context;
-  const down = downVoter(subject);
-  if (down)
-    return unsafe(
-      `etcd adds no member while ${labelOf(down)} is down. Restore that voter first. If its data is lost too, see ` +
-        'docs/guides/replace-member.md#several-broken-members.',
-    );
-  if (isAddedByOperator(subject)) return { notes: ['The operator adds the empty pod as a learner, and promotes it.'] };
-  const notes = ['The last command waits up to 10 minutes for the new learner to catch up, and promotes it.'];
-  const added = members.find(({ neverRan }) => neverRan === true);
-  if (added?.suffrage === 'Voter') return { notes: ['The empty pod starts as the member that was added for it.'] };
-  if (added) return { notes, completion: [{ kind: 'ExecEtcdPromoteLearner', client, member: added.id }] };
-  const peerUrl = members[0]?.peerUrl ?? peerUrlOf(pod.name, workload.set.name, raft.configuration, settings);
-  if (peerUrl === undefined) return unverified(`The peer URL of ${pod.name} cannot be derived from the members.`);
-  const name = memberNameOf(workload.set, ordinal, cluster.context);
-  return {
-    notes,
-    removal: [{ kind: 'ExecEtcdAddLearner', client, name, peerUrl }],
-    completion: [{ kind: 'ExecEtcdPromoteLearner', client }],
-  };
+/** Why no member can be added, if the cause is a voter that this request does not replace. */
+export function blockingVoter(cluster: ClusterAssessment, request: Request): Message | undefined {
+  const { settings, facts } = cluster.context;
+  const others = downVoters(cluster).filter(({ name }) => !request.pods.includes(podOfMember(name, settings) ?? ''));
+  const [first] = others;
+  if (!first) return undefined;
+  const state = `etcd adds no member while ${labelOf(first)} is down.`;
+  const pods = cluster.assessments.flatMap(({ target: { id, pod, podOrdinal } }) =>
+    others.some((each) => each.id === id) && isDesired(podOrdinal, facts) ? String(pod) : [],
+  );
+  if (pods.length < others.length) return `${state} Restore that voter, or remove it if its pod is gone for good.`;
+  const together = requestStep(
+    settings.namespace,
+    { ...request, pods: inOrder([...request.pods, ...pods]) },
+    { condition: 'If its data is lost too', lead: 'replace them in turn with' },
+  );
+  return text`${state} Restore that voter. ${together}`;
 }
-
-function isAddedByOperator({ raftCluster, workload: { set } }: Subject): boolean {
-  if (!raftCluster) return false;
-  const { size, automatic, suspend } = settingsOf(set.namespace, raftCluster.spec);
-  return size?.set === set.name && size.addsMembers === true && automatic && !suspend;
-}
-
-/** How to run etcdctl in `pod`, against one member only: an endpoint of the pod template may lead to the member that is removed. */
-function etcdctlIn(subject: Subject, pod: string, memberId: string): Etcdctl {
-  const { workload, cluster, inspection } = subject;
-  const { container, hints, set } = workload;
-  const { isTls, credentials } = inspection.discovered;
-  const address = cluster.context.raft.configuration.find(({ id }) => id === memberId)?.address ?? '';
-  const endpoint = `${isTls ? 'https' : 'http'}://${address.replace(/:\d+$/, '')}:${hints.port ?? stores.Etcd.port}`;
-  const isSet = (option: string) => container.variable(`ETCDCTL_${option.toUpperCase()}`) !== undefined;
-  const serverFile = (name: string) =>
-    container.flag(name) ?? container.variable(`ETCD_${name.toUpperCase().replaceAll('-', '_')}`);
-  const files = Object.entries(isTls ? tlsFiles : {}).flatMap(([option, name]) => {
-    const path = serverFile(name);
-    return path === undefined || isSet(option) ? [] : [[option, path] as const];
-  });
-  const secret = credentials.password?.source;
-  const user = credentials.username?.value ?? stores.Etcd.auth.username;
-  return {
-    namespace: set.namespace,
-    pod,
-    container: container.name,
-    endpoint,
-    hasEndpointsVariable: isSet('endpoints'),
-    files: Object.fromEntries(files),
-    login: secret?.kind === 'Secret' && !isSet('user') ? { user, secret: secret.name, key: secret.key } : undefined,
-  };
-}
-
-/** The options of etcdctl, and the server's settings whose files it can use for them. */
-const tlsFiles = { cacert: 'trusted-ca-file', cert: 'cert-file', key: 'key-file' };

@@ -1,12 +1,11 @@
-import type { Message } from '../../api/advice/message.ts';
-import { step } from '../../api/advice/step.ts';
-import { text } from '../../api/advice/text.ts';
 import type { StoreType } from '../../api/stores.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { etcdProcedure } from './etcd.ts';
-import { peerOf, unsafe, unverified } from './procedure.ts';
+import { unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure, ProcedureOf } from './procedure.ts';
 import type { Subject } from './subject.ts';
+
+const unsealing = 'Unless the empty pod joins and unseals itself, the last lines say how to do that.';
 
 /** How each store takes an empty pod back. docs/guides/replace-member.md says what each is tested on. */
 export const procedures: Readonly<Record<StoreType, ProcedureOf>> = {
@@ -15,7 +14,7 @@ export const procedures: Readonly<Record<StoreType, ProcedureOf>> = {
   Nats: () => ({ notes: ['The empty pod rejoins under its old name, and copies its streams from the other servers.'] }),
   OpenBao: openBaoProcedure,
   Rqlite: rqliteProcedure,
-  Vault: (subject) => ({ notes: ['Vault replaces the old member when the empty pod joins.', unsealing(subject)] }),
+  Vault: () => ({ notes: ['Vault replaces the old member when the empty pod joins.', unsealing] }),
   Weaviate: () =>
     unverified(
       'A Weaviate pod may hold the only copy of a shard, and no replacement of its volume has been tested on a real ' +
@@ -37,26 +36,8 @@ function arcProcedure({ workload: { set, hints }, pod, inspection }: Subject): P
 }
 
 /** Real servers have only been seen to admit an empty pod after its member was removed. A removed active node can hang. */
-function openBaoProcedure(subject: Subject): Procedure {
-  const { members, workload } = subject;
-  const [old] = members;
-  if (!old) return { notes: [unsealing(subject)] };
-  const { set, container } = workload;
-  const client = { namespace: set.namespace, pod: peerOf(subject).pod, container: container.name };
-  return {
-    notes: ['First set BAO_TOKEN to a token that may list and remove peers.', unsealing(subject)],
-    preparation: [{ kind: 'ExecBaoListPeers', client }],
-    stopsFirst: true,
-    removal: [{ kind: 'ExecBaoRemovePeer', client, member: old.id }],
-  };
-}
-
-function unsealing({ workload: { set } }: Subject): Message {
-  const status = step(
-    { kind: 'ShowStatus', namespace: set.namespace, raftCluster: set.name },
-    { lead: 'For those commands, run' },
-  );
-  return text`Afterwards, join and unseal the pod unless it does that itself. ${status}`;
+function openBaoProcedure({ members: [old] }: Subject): Procedure {
+  return { notes: [unsealing], removal: old?.id };
 }
 
 function rqliteProcedure({ workload: { container }, pod }: Subject): Procedure | Objection {

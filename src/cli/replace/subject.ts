@@ -1,11 +1,10 @@
 /** Reads everything on which the replacement of one pod's member depends. */
-import { holdFinalizer } from '../../api/advice/commands/plugin/replacement.ts';
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
-import { podNameLabel } from '../../controller/cache/labels.ts';
 import type * as k8s from '../../kube/models.ts';
-import { nodes, pods } from '../../kube/resource.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { nodes } from '../../kube/resource.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { Member } from '../../membership/model/evidence.ts';
@@ -26,6 +25,10 @@ import { readRaftCluster } from '../report/from-raft-cluster.ts';
 import type { StoredCluster } from '../report/from-raft-cluster.ts';
 import { readOperator } from '../restart/operator-facts.ts';
 import type { Operator } from '../restart/operator-facts.ts';
+import { findPod, isHeld } from './hold.ts';
+import type { ReplacementRecord } from './record.ts';
+import { readRemovedPods } from './removed-pods.ts';
+import type { Request } from './request.ts';
 import { readVolumes } from './volumes.ts';
 import type { Volumes } from './volumes.ts';
 
@@ -36,6 +39,7 @@ export interface Subject {
   readonly cluster: ClusterAssessment;
   readonly workload: Workload;
   readonly pod: Pod;
+  readonly object: k8s.Pod;
   readonly ordinal: number;
   /** Those whose name maps to the pod. Normally one. */
   readonly members: readonly Member[];
@@ -43,54 +47,80 @@ export interface Subject {
   readonly volumes: Volumes;
   /** Its node is not Ready, or has not confirmed the pod's deletion in time. */
   readonly isStranded: boolean;
-  /** It has `holdFinalizer` from an earlier attempt. */
+  /** It has `holdFinalizer`. */
   readonly isHeld: boolean;
+  /** It is terminating, and the kubelet has confirmed that its containers have stopped, or never will. */
+  readonly hasStopped: boolean;
+  /** It was live until this replacement deleted it. */
+  readonly wasStopped: boolean;
+  /** It is retired now, and gets its new volume only after other pods. */
+  readonly staysStopped?: boolean;
+  /** See `readRemovedPods`. */
+  readonly removed: readonly string[];
+  readonly request: Request;
+  readonly record: ReplacementRecord | undefined;
   readonly raftCluster: StoredCluster | undefined;
   readonly operator: Operator | undefined;
 }
 
 /** Throws `CommandError` if the store has no such pod. */
-export async function readSubject(session: Session, inspection: Inspection, name: string): Promise<Subject> {
+export async function readSubject(
+  session: Session,
+  inspection: Inspection,
+  name: string,
+  request: Request,
+  record?: ReplacementRecord,
+): Promise<Subject> {
   const { api, namespace, clock } = session;
   const { snapshot, context } = inspection;
-  const { workload, ordinal, pod } = locate(name, inspection);
+  const workload = workloadOf(name, inspection);
+  const pod = snapshot.pods.get(name);
+  if (!pod || !hasPod(name, inspection)) throw missingPod(name, workload);
   const sets = [...snapshot.sets.keys()];
-  const [listed, volumes, isNodeDown, raftClusters, operator, replicaPlacement] = await Promise.all([
-    api.list(pods, { namespace, labelSelector: `${podNameLabel}=${name}` }),
-    readVolumes(api, workload, name),
+  const [object, volumes, isNodeDown, raftClusters, operator, replicaPlacement, removed] = await Promise.all([
+    findPod(api, namespace, name),
+    readVolumes(api, workload, pod),
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
     raftClustersNear(api, namespace, sets),
     readOperator(api, snapshot),
-    readPlacement(session, inspection, true),
+    readPlacement(session, inspection, { withConsumers: true, withHidden: true }),
+    readRemovedPods(api, workload.set, context),
   ]);
-  const object = listed.find(({ metadata }) => metadata.uid === pod.uid);
-  if (!object) throw new CommandError(`Pod ${name} was deleted during the preview. Run it again.`);
+  if (object?.metadata.uid !== pod.uid)
+    throw new KubeError('conflict', `Pod ${name} was deleted while it was read. Try again.`, { status: 409 });
   const members = context.raft.configuration.filter((member) => podOfMember(member.name, context.settings) === name);
   const raftCluster = raftClusters.find((each) => managesAny(each, sets));
+  const isStranded = isNodeDown || isOverdue(object, clock.now().wall);
   return {
     inspection,
     cluster: assess({ ...context, facts: { ...context.facts, replicaPlacement } }),
     workload,
     pod,
-    ordinal,
+    object,
+    ordinal: Number(ordinalIn(workload.set.name, name)),
     members,
     isLive: members.some(({ id }) => context.raft.live.has(id)),
     volumes,
-    isStranded: isNodeDown || isOverdue(object, clock.now().wall),
-    isHeld: listAt(object, 'metadata', 'finalizers').includes(holdFinalizer),
+    isStranded,
+    isHeld: isHeld(object),
+    hasStopped: pod.terminating && (isStranded || object.metadata.deletionGracePeriodSeconds === 0),
+    wasStopped: pod.terminating && isHeld(object) && record?.podUid === pod.uid && record.wasLive,
+    removed,
+    request,
+    record,
     raftCluster: raftCluster && readRaftCluster(raftCluster),
     operator,
   };
 }
 
-function locate(name: string, { discovered: { group }, snapshot }: Inspection) {
+/** The StatefulSet that is meant to run this pod. Throws `CommandError` if there is none. */
+export function workloadOf(name: string, { discovered: { group }, snapshot }: Inspection): Workload {
   const desired = group.flatMap(({ set }) => desiredPodsOf(set));
   const choices = desired.length > 0 ? `Its pods are ${someOf(desired)}.` : 'It has no pods.';
   const workload = group.find(({ set }) => ordinalIn(set.name, name) !== undefined);
-  const ordinal = workload && ordinalIn(workload.set.name, name);
-  const pod = snapshot.pods.get(name);
-  if (!workload || ordinal === undefined) {
-    const cause = pod?.ownerName ? `belongs to StatefulSet ${pod.ownerName}, not to` : 'is not a pod of';
+  if (!workload) {
+    const owner = snapshot.pods.get(name)?.ownerName;
+    const cause = owner ? `belongs to StatefulSet ${owner}, not to` : 'is not a pod of';
     throw new CommandError(`${name} ${cause} this store. ${choices}`);
   }
   const { set } = workload;
@@ -98,13 +128,20 @@ function locate(name: string, { discovered: { group }, snapshot }: Inspection) {
     throw new CommandError(
       `${name} is outside the replicas of StatefulSet ${set.name}, so it gets no new volume. ${choices}`,
     );
+  // The discovered StatefulSet has the status of the first read.
+  return { ...workload, set: snapshot.sets.get(set.name) ?? set };
+}
+
+export function hasPod(name: string, inspection: Inspection): boolean {
+  return inspection.snapshot.pods.get(name)?.ownerUid === workloadOf(name, inspection).set.uid;
+}
+
+function missingPod(name: string, { set }: Workload): CommandError {
   const describe = step(
     { kind: 'DescribeStatefulSet', namespace: set.namespace, statefulSet: set.name },
     { condition: 'If this lasts', lead: 'see' },
   );
-  if (pod?.ownerUid !== set.uid)
-    throw new CommandError(text`StatefulSet ${set.name} has no pod ${name} now. ${describe}`);
-  return { workload, ordinal, pod };
+  return new CommandError(text`StatefulSet ${set.name} has no pod ${name} now. ${describe}`);
 }
 
 /** Milliseconds for the kubelet's report, and for a clock that differs from the API server's. */

@@ -5,31 +5,47 @@ import { configuredDataDirectory } from '../discover/data-directory.ts';
 import type { Workload } from '../discover/workloads.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
+import type { Pod } from '../kube/snapshot.ts';
 
 export interface Volumes {
   /** The existing PVCs with the store's data. None for a pod that keeps it on an `emptyDir`. */
   readonly data: readonly DataPvc[];
   /** The pod's other PVCs, such as one for an audit log. */
   readonly others: readonly string[];
+  /** Why old data cannot be kept as a backup. */
+  readonly unkept: readonly string[];
   /** Why deleting PVCs may not give the pod an empty data directory. */
   readonly problem?: string;
 }
 
-interface DataPvc {
+export interface DataPvc {
   readonly name: string;
-  /** The PersistentVolume that it is bound to. Absent if there is none, or the user may not read it. */
-  readonly volume?: string;
-  /** It is bound to a volume that the user may not read. */
-  readonly isVolumeHidden?: boolean;
+  readonly uid: string;
+  readonly resourceVersion: string;
+  readonly isDeleting: boolean;
+  /** The PersistentVolume that it is bound to. Absent if there is none, or the user may not keep it. */
+  readonly volume?: KeptVolume;
+  /** Why the user may not keep it. */
+  readonly unkept?: string;
   /** The storage class of its successor, if that is another. */
   readonly nextClass?: string;
 }
 
-export async function readVolumes(api: Api, workload: Workload, pod: string): Promise<Volumes> {
+export interface KeptVolume {
+  readonly name: string;
+  readonly uid: string;
+  /** Its reclaim policy now. */
+  readonly policy: string;
+}
+
+const unknown = { data: [], others: [], unkept: [] };
+
+export async function readVolumes(api: Api, workload: Workload, { name: pod, hasNeverRun }: Pod): Promise<Volumes> {
   const { set } = workload;
   const { namespace } = set;
-  const claims = dataClaimsOf(workload, await configuredDataDirectory(api, workload, workload.podSpec));
-  if (typeof claims === 'string') return { data: [], others: [], problem: claims };
+  const holders = dataVolumesOf(workload, await configuredDataDirectory(api, workload, workload.podSpec));
+  if (typeof holders === 'string') return { ...unknown, problem: holders };
+  const claims = holders.filter((name) => set.claims.includes(name));
   const templates = listAt(await api.find(statefulSets, set), 'spec', 'volumeClaimTemplates');
   const specOf = (claim: string) =>
     at(
@@ -41,25 +57,33 @@ export async function readVolumes(api: Api, workload: Workload, pod: string): Pr
   );
   if (seeded !== undefined)
     return {
-      data: [],
-      others: [],
+      ...unknown,
       problem: `The volumeClaimTemplate ${seeded} has a data source, so a new PVC is not empty.`,
     };
 
-  const data = claims.map(async (claim): Promise<readonly DataPvc[]> => {
+  const reads = claims.map(async (claim): Promise<readonly DataPvc[]> => {
     const name = `${claim}-${pod}`;
     const pvc = await api.find(persistentVolumeClaims, { namespace, name });
     if (!pvc) return [];
     const nextClass = textAt(specOf(claim), 'storageClassName');
     const isMove = nextClass !== undefined && nextClass !== textAt(pvc, 'spec', 'storageClassName');
-    return [{ name, ...(await boundVolume(api, textAt(pvc, 'spec', 'volumeName'))), ...(isMove && { nextClass }) }];
+    const { uid, resourceVersion, deletionTimestamp } = pvc.metadata;
+    const bound = await boundVolume(api, textAt(pvc, 'spec', 'volumeName'));
+    const isDeleting = deletionTimestamp !== undefined;
+    return [{ name, uid, resourceVersion, isDeleting, ...bound, ...(isMove && { nextClass }) }];
   });
   const others = pvcsOf({ ...set, claims: set.claims.filter((claim) => !claims.includes(claim)) }, pod);
-  return { data: (await Promise.all(data)).flat(), others };
+  const data = (await Promise.all(reads)).flat();
+  const emptyDirs = hasNeverRun ? [] : holders.filter((name) => !claims.includes(name));
+  const unkept = [
+    ...emptyDirs.map((name) => `Volume ${name} is an emptyDir, so it cannot be kept as a backup.`),
+    ...data.flatMap((pvc) => pvc.unkept ?? []),
+  ];
+  return { data, others, unkept };
 }
 
-/** The volumeClaimTemplates with the data and the WAL, or why they are unknown. */
-function dataClaimsOf(
+/** The volumes with the data and the WAL, or why Kubernetes may not give the pod empty ones. */
+function dataVolumesOf(
   { type, container, set, podSpec }: Workload,
   directory: string | undefined,
 ): readonly string[] | string {
@@ -73,14 +97,20 @@ function dataClaimsOf(
   const lasting = volumes.find((name) => !isRenewed(name));
   if (lasting !== undefined)
     return `Volume ${lasting} holds the data, and is not from a volumeClaimTemplate, so Kubernetes does not replace it.`;
-  return volumes.filter((name) => set.claims.includes(name));
+  return volumes;
 }
 
-async function boundVolume(api: Api, name: string | undefined): Promise<Pick<DataPvc, 'volume' | 'isVolumeHidden'>> {
+async function boundVolume(api: Api, name: string | undefined): Promise<Pick<DataPvc, 'volume' | 'unkept'>> {
+  if (name === undefined) return {};
+  const unkept = (verb: string) => `You may not ${verb} PersistentVolume ${name}, so it cannot be kept as a backup.`;
   try {
-    return name && (await api.find(persistentVolumes, { name })) ? { volume: name } : {};
+    const found = await api.find(persistentVolumes, { name });
+    if (!found) return {};
+    const policy = textAt(found, 'spec', 'persistentVolumeReclaimPolicy') ?? 'Delete';
+    const mayKeep = policy === 'Retain' || (await api.allows({ verb: 'patch', resource: persistentVolumes, name }));
+    return mayKeep ? { volume: { name, uid: found.metadata.uid, policy } } : { unkept: unkept('patch') };
   } catch (error) {
-    if (error instanceof Forbidden) return { isVolumeHidden: true };
+    if (error instanceof Forbidden) return { unkept: unkept('get') };
     throw error;
   }
 }

@@ -27,7 +27,7 @@ export async function withOfflineStreams(session: Session, inspection: Inspectio
   const failures = podFailures(snapshot, context.settings);
   const down = report.members.filter(({ state, pod = '' }) => state === 'not live' && failures.has(pod));
   if (down.length === 0 || !context.state.leader) return report;
-  const placement = context.facts.replicaPlacement ?? (await readPlacement(session, inspection, false));
+  const placement = context.facts.replicaPlacement ?? (await readPlacement(session, inspection, { withHidden: true }));
   const findings = placement ? offlineFindings(placement, down, report.members) : [];
   return findings.length > 0 ? { ...report, findings: ranked([...report.findings, ...findings]) } : report;
 }

@@ -8,11 +8,14 @@ import { formatMicroTime, formatTime, parseTime } from '../../ports/wall-time.ts
 import { Refusal } from '../io/outcome.ts';
 import { textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
+import type { Snapshot } from '../kube/snapshot.ts';
 
 /** What an unfinished restart of all pods began with: the template's revision, and the UIDs of the pods. */
 const progressAnnotation = 'raftcluster.dev/restart';
 /** When that restart last ran. `renewTime` cannot say, because a restart of some pods renews the Lease too. */
 const timeAnnotation = 'raftcluster.dev/restart-time';
+/** What unfinished replacements have begun, as JSON. */
+const replacementsAnnotation = 'raftcluster.dev/replacements';
 
 /** Longer than an eviction can take effect after the last renewal. Milliseconds. */
 const duration = 90_000;
@@ -26,7 +29,7 @@ export interface Progress {
   readonly stoppedAt: number | undefined;
 }
 
-/** Lets one restart at a time work on a StatefulSet, and keeps its progress for the next run. */
+/** Lets one restart or replacement at a time work on a StatefulSet, and keeps its progress for the next run. */
 export class RestartLease {
   readonly set: CachedSet;
   readonly #session: Pick<Session, 'api' | 'clock' | 'terminal'>;
@@ -57,7 +60,7 @@ export class RestartLease {
     const expiresAt = clock.now().monotonic + duration;
     if (holderOf(first) !== undefined)
       terminal.note(
-        `Another restart holds Lease ${this.#key.name}. Waiting up to ${duration / 1000}s to see if it runs.`,
+        `Another restart or replacement holds Lease ${this.#key.name}. Waiting up to ${duration / 1000}s to see if it runs.`,
       );
     let lease = first;
     while (holderOf(lease) !== undefined) {
@@ -71,27 +74,45 @@ export class RestartLease {
 
   /** Throws `Refusal` if the Lease was lost. With `selected`, it also records the pods of a restart. */
   async renew(selected?: readonly string[]): Promise<void> {
-    const lease = await this.#find();
-    if (holderOf(lease) !== this.#holder) throw this.#taken();
+    const lease = await this.#own();
     this.#selected ??= selected;
     await this.#hold(lease);
   }
 
-  /** Deletes the Lease, unless it has progress to keep. */
+  async readReplacements(): Promise<string | undefined> {
+    return (await this.#find())?.metadata.annotations?.[replacementsAnnotation];
+  }
+
+  /** Also renews the Lease. With `null`, no replacement is unfinished. */
+  async recordReplacements(records: string | null): Promise<void> {
+    await this.#hold(await this.#own(), { [replacementsAnnotation]: records });
+  }
+
+  /** Deletes the Lease, unless it has progress to keep. `isFinished` ends the progress of a restart. */
   async release(isFinished: boolean): Promise<void> {
     const { api } = this.#session;
     const lease = await this.#find();
     if (!lease || holderOf(lease) !== this.#holder) return;
-    const { uid, resourceVersion, annotations } = lease.metadata;
-    if (isFinished || annotations?.[progressAnnotation] === undefined) await api.delete(leases, { ...this.#key, uid });
-    else await api.patch(leases, this.#key, { metadata: { resourceVersion }, spec: { holderIdentity: null } });
+    const { uid, resourceVersion, annotations = {} } = lease.metadata;
+    const hasRestart = !isFinished && annotations[progressAnnotation] !== undefined;
+    if (!hasRestart && annotations[replacementsAnnotation] === undefined)
+      return api.delete(leases, { ...this.#key, uid });
+    const ended = isFinished ? { [progressAnnotation]: null, [timeAnnotation]: null } : {};
+    const metadata = { resourceVersion, annotations: ended };
+    await api.patch(leases, this.#key, { metadata, spec: { holderIdentity: null } });
+  }
+
+  async #own(): Promise<k8s.Lease | undefined> {
+    const lease = await this.#find();
+    if (holderOf(lease) !== this.#holder) throw this.#taken();
+    return lease;
   }
 
   async #find(): Promise<k8s.Lease | undefined> {
     return this.#session.api.find(leases, this.#key);
   }
 
-  async #hold(lease: k8s.Lease | undefined): Promise<void> {
+  async #hold(lease: k8s.Lease | undefined, more: Readonly<Record<string, string | null>> = {}): Promise<void> {
     const { api, clock } = this.#session;
     const { wall } = clock.now();
     const renewTime = formatMicroTime(wall);
@@ -105,7 +126,8 @@ export class RestartLease {
       : {};
     const metadata = { ...this.#key, ownerReferences, annotations, resourceVersion: lease?.metadata.resourceVersion };
     try {
-      if (lease) await api.patch(leases, this.#key, { metadata, spec });
+      const changed = { ...metadata, annotations: { ...annotations, ...more } };
+      if (lease) await api.patch(leases, this.#key, { metadata: changed, spec });
       else await api.create(leases, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
     } catch (error) {
       throw error instanceof KubeError && error.status === 409 ? this.#taken() : error;
@@ -113,8 +135,15 @@ export class RestartLease {
   }
 
   #taken(): Refusal {
-    return new Refusal(`Another restart of StatefulSet ${this.set.name} is running (Lease ${this.#key.name}).`);
+    return new Refusal(
+      `Another restart or replacement of StatefulSet ${this.set.name} is running (Lease ${this.#key.name}).`,
+    );
   }
+}
+
+/** In the same order for every user, so that one of two gets them all. */
+export function leasesOf(session: Session, { sets }: Snapshot): readonly RestartLease[] {
+  return [...sets.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)).map((set) => new RestartLease(session, set));
 }
 
 function holderOf(lease: k8s.Lease | undefined): string | undefined {

@@ -21,6 +21,10 @@ import { conditionOf } from '../report/report.ts';
 export interface Operator extends OperatorFacts {
   /** Why the RaftCluster is stalled, if it is. */
   readonly stall?: Message;
+  /** It has recorded a membership change that may still take effect. */
+  readonly isSending?: boolean;
+  /** The StatefulSet whose pods it adds as learners. */
+  readonly addsMembersOf?: string | undefined;
 }
 
 /** What the operator does with these StatefulSets. Undefined only if it is verified that no RaftCluster names one. */
@@ -34,7 +38,7 @@ export async function readOperator(api: Api, { namespace, sets }: Snapshot): Pro
   const { name, spec, status } = stored;
   if (rival) throw new Refusal(`RaftClusters ${name} and ${rival.metadata.name} both cover the store. Delete one.`);
   const cluster = projectCluster(object);
-  const { size, disruptionGuard, suspend } = settingsOf(namespace, spec);
+  const { size, disruptionGuard, suspend, automatic } = settingsOf(namespace, spec);
   const set = size && sets.get(size.set);
   const isOverruled =
     conditionOf(status, 'Scaled')?.reason === 'ScalingOverruled' &&
@@ -50,6 +54,8 @@ export async function readOperator(api: Api, { namespace, sets }: Snapshot): Pro
     spareVoters: isGuardLifted(cluster.metadata.annotations) ? 0 : (disruptionGuard?.spareVoters ?? 0),
     isSuspended: suspend,
     isChanging: status.removal !== undefined || (status.pendingRemovals ?? []).length > 0 || (isScaling && !suspend),
+    isSending: status.removal !== undefined || status.scaling?.admission !== undefined,
+    addsMembersOf: size?.addsMembers === true && automatic && !suspend ? size.set : undefined,
     ...(stalled?.status === 'True' && {
       stall: text`RaftCluster ${name} is stalled (${stalled.reason}), and may continue to change members. ${quoteCondition(stalled, { ...stored, namespace })}`,
     }),

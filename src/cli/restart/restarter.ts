@@ -11,9 +11,10 @@ import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { whyAwaited } from './awaited-pod.ts';
-import { deletePod } from './delete-pod.ts';
+import { deleteGuarded } from './guarded-deletion.ts';
 import type { RestartLease } from './lease.ts';
 import { stalledChange } from './operator-facts.ts';
+import { maxAge, maxTransfers, pollInterval, usualWait } from './pace.ts';
 import { refusalFor } from './prepare.ts';
 import { lostMember } from './rejoin.ts';
 import type { LostMember } from './rejoin.ts';
@@ -31,13 +32,6 @@ export interface RestarterOptions {
   readonly log: (line: Message) => void;
 }
 
-/** Milliseconds between two polls. */
-const pollInterval = 1500;
-/** No action rests on an older response. It leaves time for one pod that hangs until its request times out. Milliseconds. */
-const maxAge = 10_000;
-const maxTransfers = 3;
-/** Longer than a healthy pod takes to return. Milliseconds. */
-const usualWait = 60_000;
 /** The API server reports these as internal errors, although it has not touched the pod. */
 const refusedWith500 =
   /: 500 (This pod has more than one PodDisruptionBudget|Internal error occurred: failed calling webhook)/;
@@ -154,7 +148,7 @@ export class Restarter {
     const { noun, participle, done } = wording[kind];
     const stopped = kind === 'DeletePod' && poll.snapshot.pods.get(pod);
     try {
-      if (stopped) await deletePod(session.api, stopped);
+      if (stopped) await deleteGuarded(session.api, 'pod', stopped);
       else await session.api.evict({ namespace: session.namespace, name: pod, uid: podUid });
     } catch (error) {
       if (!(error instanceof KubeError)) throw error;

@@ -4,13 +4,12 @@ import { statefulSets } from '../../kube/resource.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
-import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
-import type { AdminNode, TransferResult } from '../../stores/common/driver.ts';
-import { drivers } from '../../stores/drivers.ts';
+import type { AdminNode, StoreDriver, TransferResult } from '../../stores/common/driver.ts';
 import { eligiblePods } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { observe, transferLeadership, withNodes } from '../inspect/observe.ts';
+import { observe, withLeader } from '../inspect/observe.ts';
 import type { Query } from '../inspect/observe.ts';
+import { readPlacement } from '../inspect/placement.ts';
 import { Tunnels } from '../inspect/tunnels.ts';
 import { Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
@@ -31,7 +30,7 @@ export interface Poll {
   readonly age: () => number;
 }
 
-/** The store that a restart works on. Nothing is cached between two polls. */
+/** The store that a restart or a replacement works on. Nothing is cached between two polls. */
 export class Store {
   readonly #session: Session;
   readonly #inspection: Inspection;
@@ -82,19 +81,15 @@ export class Store {
         ? readStorage(this.#session.api, workload, pod, this.#dataDir).then((found) => [pod.uid, found] as const)
         : [];
     });
-    const [storage, replicaPlacement] = await Promise.all([Promise.all(entries), this.#placement(poll)]);
+    const placement = readPlacement(this.#session, this.inspectionAt(poll), { withConsumers: true });
+    const [storage, replicaPlacement] = await Promise.all([Promise.all(entries), placement]);
     const facts = { ...cluster.context.facts, storage: new Map(storage), replicaPlacement };
     return { ...poll, cluster: { ...cluster, context: { ...cluster.context, facts } } };
   }
 
-  /** Undefined if the store has no replica groups. */
-  async #placement({ snapshot, cluster }: Poll): Promise<ReplicaPlacement | undefined> {
-    const { readReplicas } = drivers[this.#inspection.access.spec.store.type];
-    if (!readReplicas) return undefined;
-    const responding = cluster.context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
-    const read = async (nodes: readonly AdminNode[]) =>
-      readReplicas(nodes.map(withoutClientPort), true, (delay) => this.#session.clock.sleep(delay));
-    return this.#connected(snapshot, responding, async (query) => withNodes(query, responding, read));
+  /** The first inspection, with what this poll has found. */
+  inspectionAt({ snapshot, cluster, unreached }: Poll): Inspection {
+    return { ...this.#inspection, snapshot, context: cluster.context, unreached };
   }
 
   /** Whether Kubernetes still shows the pods as they were before the poll. */
@@ -102,12 +97,21 @@ export class Store {
     return stateOf(await this.#snapshot()) === stateOf(snapshot);
   }
 
-  async transfer({ snapshot }: Poll, action: TransferLeadership): Promise<TransferResult> {
-    const leader = [...snapshot.pods.values()].filter(({ uid }) => uid === action.leader.podUid);
-    return this.#connected(snapshot, leader, async (query) => transferLeadership(query, action));
+  async transfer(poll: Poll, { to }: Pick<TransferLeadership, 'to'>): Promise<TransferResult> {
+    const result = await this.onLeader(poll, async (node, driver) => driver.transferLeadership?.(node, to, () => true));
+    return result ?? { kind: 'notSent', message: 'The pod no longer leads.' };
   }
 
-  /** The user confirmed a plan for the StatefulSets as they were, so any change of a spec ends the restart. */
+  /** Runs `change` on the leader of this poll. Undefined if that pod no longer leads. */
+  async onLeader<T>(
+    { snapshot, cluster }: Poll,
+    change: (node: AdminNode, driver: StoreDriver) => Promise<T>,
+  ): Promise<T | undefined> {
+    const leader = snapshot.pods.get(cluster.context.state.leader?.pod ?? '');
+    return leader && this.#connected(snapshot, [leader], async (query) => withLeader(query, leader.name, change));
+  }
+
+  /** The user confirmed a plan for the StatefulSets as they were, so any change of a spec ends the command. */
   async #snapshot(): Promise<Snapshot> {
     const { api, namespace } = this.#session;
     const [objects, pods] = await Promise.all([api.list(statefulSets, { namespace }), listPods(api, namespace)]);
@@ -115,7 +119,7 @@ export class Store {
       const object = objects.find(({ metadata }) => metadata.uid === uid);
       const set = object && projectSet(object);
       if (set?.generation === generation && !set.deleting) return set;
-      throw new Refusal(`StatefulSet ${name} was changed or deleted during the restart.`);
+      throw new Refusal(`StatefulSet ${name} was changed or deleted after the plan was made.`);
     });
     return snapshotOf(namespace, sets, pods);
   }
@@ -131,12 +135,6 @@ export class Store {
       tunnels.close();
     }
   }
-}
-
-/** The client port only reveals the streams of pods that do not respond. */
-function withoutClientPort(node: AdminNode): AdminNode {
-  const { messaging: _, ...rest } = node;
-  return rest;
 }
 
 function stateOf({ sets, pods }: Snapshot): string {

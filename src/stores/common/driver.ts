@@ -85,6 +85,8 @@ export interface StoreDriver {
     change: LearnerChange,
     mayStillSend: () => boolean,
   ) => Promise<LearnerChangeResult>;
+  /** Clears the corruption alarm of a member that was removed. Sent once, like `remove`. Absent without such alarms. */
+  readonly disarmCorruption?: StoreDriver['transferLeadership'];
   /** Only for a store that supports `spec.admin.kubernetesAuth`. */
   readonly login?: LoginApi;
 }

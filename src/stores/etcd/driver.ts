@@ -40,6 +40,7 @@ export function createEtcdDriver(): StoreDriver {
     classifyRemoval,
     transferLeadership,
     changeLearner,
+    disarmCorruption,
   });
 }
 
@@ -72,7 +73,23 @@ async function transferLeadership(
 ): Promise<TransferResult> {
   const targetID = decimalOf(memberId);
   if (targetID === undefined) return { kind: 'failed', message: invalidId };
-  const request = changeRequest(node, { path: '/v3/maintenance/transfer-leadership', body: { targetID } });
+  return sendCall(node, { path: '/v3/maintenance/transfer-leadership', body: { targetID } }, mayStillSend);
+}
+
+/** An alarm outlasts its member, and blocks the whole cluster until it is cleared. */
+async function disarmCorruption(
+  node: AdminNode,
+  memberId: string,
+  mayStillSend: () => boolean,
+): Promise<TransferResult> {
+  const memberID = decimalOf(memberId);
+  if (memberID === undefined) return { kind: 'failed', message: invalidId };
+  const body = { action: 'DEACTIVATE', alarm: 'CORRUPT', memberID };
+  return sendCall(node, { path: '/v3/maintenance/alarm', body }, mayStillSend);
+}
+
+async function sendCall(node: AdminNode, call: Call, mayStillSend: () => boolean): Promise<TransferResult> {
+  const request = changeRequest(node, call);
   const classify = (response: HttpResponse): TransferResult =>
     response.status === 200
       ? { kind: 'done', message: '200' }

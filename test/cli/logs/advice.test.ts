@@ -92,21 +92,21 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
       expect(output.findings.find((each) => each.cause === cause)?.evidence).toMatchObject([{ text: line }]);
       expect(output.screen).toContain(line);
       expect([output.nextStep?.cause, output.nextStep?.steps[0]?.kind]).toEqual([cause, first]);
-      expect(output.all).not.toMatch(/--replace|member remove|may have lost its volume/);
+      expect(output.all).not.toMatch(/raft replace|member remove|may have lost its volume/);
     });
   });
 
   test('a start script that fails is not taken for lost data', async () => {
     const output = await printed(storeWith(replayed.StartScriptFails), kind, replayed.StartScriptFails);
     expect(output.nextStep?.cause).toBe('StartScriptFails');
-    expect(output.all).not.toMatch(/--replace|member remove|may have lost its volume/);
+    expect(output.all).not.toMatch(/raft replace|member remove|may have lost its volume/);
   });
 
   test.each(['copy', 'copy-without-volumes'])('a restored %s is not taken for lost data', async (name) => {
     const output = await printed(storeWith(etcd(name), 3), kind, etcd(name));
     expect(output.screen).toMatch(/another namespace: .*http:\/\/etcd-\d\.etcd\.original\.svc/);
     expect(output.nextStep?.cause).toBe('OtherNamespace');
-    expect(output.all).not.toMatch(/--replace|member remove|VolumeEmpty|VolumeDamaged/);
+    expect(output.all).not.toMatch(/raft replace|member remove|VolumeEmpty|VolumeDamaged/);
   });
 
   test('damage on a majority is quoted, and adds no step', async () => {
@@ -117,7 +117,7 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
     ];
     expect(output.screen).toContain('failed to open database: invalid database');
     expect(output.nextStep).toEqual(without.nextStep);
-    expect(output.all).not.toContain('--replace');
+    expect(output.all).not.toContain('raft replace');
   });
 });
 
@@ -129,9 +129,7 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
   ])('%s leads to the preview of a replacement, without a condition', async (name, cause) => {
     const output = await printed(storeWith(etcd(name)), kind, etcd(name));
     expect(output.findings.map((each) => each.cause)).toContain(cause);
-    expect(output.nextStep?.steps.map((each) => [each.kind, each.condition])).toEqual([
-      ['PreviewReplacement', undefined],
-    ]);
+    expect(output.nextStep?.steps.map((each) => [each.kind, each.condition])).toEqual([['ReplaceMember', undefined]]);
     expect(output.all).not.toContain('If its log');
     const risky = output.findings.flatMap(({ steps }) => steps).filter(({ risk }) => risk !== 'Reads');
     expect(risky.filter(({ condition }) => condition === undefined)).toEqual([]);

@@ -1,11 +1,9 @@
-import { execFileSync } from 'node:child_process';
-
 import { describe, expect, test } from '@jest/globals';
 
 import { status } from '../../../src/cli/commands/status.ts';
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Targets } from '../../../src/cli/io/arguments.ts';
-import type { Replacement } from '../../../src/cli/replace/replacement.ts';
+import type { Replacement } from '../../../src/cli/replace/preview.ts';
 import { claim, etcd, previewIn, raftCluster, statefulSet } from './fake-etcd.ts';
 import type { Etcd } from './fake-etcd.ts';
 
@@ -13,115 +11,51 @@ async function preview(pod: string, store?: Etcd): Promise<Replacement> {
   return previewIn(await etcd(store), { replace: pod });
 }
 
-/** The commands after the repeated preview, each as the words that tell it from the others. */
-function stepsOf({ commands }: Replacement): readonly (string | undefined)[] {
-  const step =
-    /move-leader \w+|member \w+(?: [a-f]\b)?|alarm disarm|deleteFrom|finalizers|--force|kubectl (?:patch pv|annotate \w+|delete pvc|delete pod(?!.*--force)|wait)/;
-  return commands.slice(1).map((command) => step.exec(command)?.[0]);
-}
-
-const wipe = ['kubectl annotate pvc', 'kubectl delete pvc', 'kubectl annotate pod', 'kubectl delete pod'];
 const overdue = { deletionTimestamp: '1960-01-01T00:00:00Z', deletionGracePeriodSeconds: 30 };
-const hold = { finalizers: ['raftcluster.dev/replacement'] };
-const unstarted = { name: '', clientURLs: [], isLearner: true };
 
-describe('the commands for etcd', () => {
-  test.each<readonly [string, string, Etcd, readonly string[]]>([
-    ['a broken pod', 'db-1', { down: [1] }, ['member remove b', ...wipe]],
-    ['the leader', 'db-0', {}, ['move-leader b', 'member remove a', ...wipe]],
-    ['a fixed peer list', 'db-1', { start: 'fixed' }, ['member remove b', 'member add', ...wipe, 'member promote']],
-    ['a pod whose member was removed', 'db-1', { down: [1], members: { 1: null } }, wipe],
-    [
-      'a learner that was added before an interruption',
-      'db-1',
-      { start: 'fixed', down: [1], members: { 1: unstarted } },
-      [...wipe, 'member promote b'],
-    ],
-    [
-      'its own CORRUPT alarm',
-      'db-1',
-      { alarm: 'memberID:11 alarm:CORRUPT', unready: [0, 1, 2], set: { podManagementPolicy: 'OrderedReady' } },
-      ['member remove b', 'alarm disarm', ...wipe],
-    ],
-    [
-      'a node that is not Ready',
-      'db-1',
-      { down: [1], isNodeDown: true },
-      ['member remove b', ...wipe.slice(0, 3), '--force'],
-    ],
-    [
-      'an overdue deletion',
-      'db-1',
-      { down: [1], metadata: overdue },
-      ['member remove b', ...wipe.slice(0, 2), '--force'],
-    ],
+describe('the preview for etcd', () => {
+  test.each<readonly [string, string, Etcd]>([
+    ['a broken pod', 'db-1', { down: [1] }],
+    ['the leader', 'db-0', {}],
+    ['a fixed peer list', 'db-1', { start: 'fixed' }],
+    ['a pod whose member was removed', 'db-1', { down: [1], members: { 1: null } }],
+    ['a node that is not Ready', 'db-1', { down: [1], isNodeDown: true }],
     [
       'an overdue deletion of an outdated pod',
       'db-1',
       { down: [1], metadata: overdue, revision: 'two', set: { updateStrategy: { type: 'OnDelete' } } },
-      ['member remove b', ...wipe.slice(0, 2), '--force'],
     ],
-    [
-      'a script that repairs itself',
-      'db-1',
-      { start: 'repairs' },
-      [
-        'member list',
-        'finalizers',
-        ...wipe.slice(2),
-        'kubectl wait',
-        'member remove b',
-        ...wipe.slice(0, 2),
-        'deleteFrom',
-      ],
-    ],
-    [
-      'a pod that an earlier attempt holds',
-      'db-1',
-      { down: [1], members: { 1: null }, metadata: { ...overdue, ...hold, deletionGracePeriodSeconds: 0 } },
-      ['kubectl delete pod', 'kubectl wait', ...wipe.slice(0, 2), 'deleteFrom'],
-    ],
-  ])('%s', async (_, pod, store, steps) => {
-    const replacement = await preview(pod, store);
-    expect(replacement).toMatchObject({ verdict: 'healthy' });
-    expect(stepsOf(replacement)).toEqual(['kubectl patch pv', ...steps]);
-    execFileSync('sh', ['-nc', replacement.commands.join(' && ')]);
+    ['two pods whose members were removed', 'db-1', { down: [1, 2], members: { 1: null, 2: null } }],
+  ])('%s has one command, for this plan', async (_, pod, store) => {
+    const { verdict, plan, commands } = await preview(pod, store);
+    expect(verdict).toBe('healthy');
+    expect(commands).toEqual([`kubectl raft replace sts/db -n demo --pod=${pod} --yes --no-wait --plan=${plan}`]);
   });
 
-  test('the first one repeats the preview, and needs the same plan', async () => {
-    const [first, again, recreated] = [
-      await preview('db-1'),
-      await preview('db-1'),
-      await preview('db-1', { metadata: { uid: 'new' } }),
-    ];
-    expect(first.commands[0]).toContain(
-      `kubectl raft status sts/db -n demo --replace db-1 -o json | grep ${first.plan} `,
-    );
-    expect(again.plan).toBe(first.plan);
-    expect(recreated.plan).not.toBe(first.plan);
+  test('the plan changes with the pod', async () => {
+    const { plan } = await preview('db-1');
+    expect((await preview('db-1')).plan).toBe(plan);
+    expect((await preview('db-1', { metadata: { uid: 'new' } })).plan).not.toBe(plan);
   });
 
-  test('only the PVC with the data is deleted', async () => {
+  test('only the PVC with the data is replaced', async () => {
     const volumeClaimTemplates = [claim('audit'), claim('data', { storageClassName: 'fast' })];
-    const { commands, notes } = await preview('db-1', { set: { volumeClaimTemplates } });
-    expect(commands).toContain('kubectl delete pvc data-db-1 -n demo --wait=false');
-    expect(commands.join()).not.toContain('audit');
+    const { notes } = await preview('db-1', { set: { volumeClaimTemplates } });
     expect(notes.join(' ')).toMatch(/data-db-1 gets the storage class fast\. PVC audit-db-1 is kept/);
   });
 
-  test('a user who may not read volumes and nodes gets a warning that no backup is kept', async () => {
-    const replacement = await preview('db-1', { forbidden: ['get persistentvolumes', 'get nodes'] });
-    expect(stepsOf(replacement)).toEqual(['member remove b', ...wipe]);
-    expect(replacement.notes.join(' ')).toContain('do not keep it as a backup');
+  test('a user who may not read volumes and nodes gets a warning, and a command that accepts the loss', async () => {
+    const { verdict, notes, commands } = await preview('db-1', { forbidden: ['get persistentvolumes', 'get nodes'] });
+    expect(verdict).toBe('healthy');
+    expect(notes.join(' ')).toContain('pv-1, so it cannot be kept as a backup');
+    expect(commands).toEqual([expect.stringContaining(' --accept-data-loss ')]);
   });
 
-  test('the screen has the verdict, the reasons and the chained commands', async () => {
+  test('the screen has the verdict, the reasons and a command that prompts', async () => {
     const { session, written } = await etcd({ down: [1], raftCluster: {}, isText: true });
     expect(await status(session, raftCluster, { replace: 'db-1' })).toBe('healthy');
     expect(written.out).toMatch(/\nReplacing db-1 is safe now\.\n2 other voters are live \(quorum: 2\)/);
-    expect(written.out).toMatch(
-      /failure:\n {2}kubectl raft status main -n demo --replace db-1 .*&&\n( {2}kubectl .* &&\n)+ {2}kubectl delete pod db-1 -n demo\n$/,
-    );
+    expect(written.out).toMatch(/run:\n {2}kubectl raft replace main -n demo --pod=db-1\n$/);
   });
 });
 
@@ -165,6 +99,13 @@ test.each<readonly [string, string, Etcd, Replacement['verdict'], RegExp]>([
     'findings',
     /is terminating/,
   ],
+  [
+    'the only member is on a newer PVC than the other pods',
+    'db-1',
+    { down: [1, 2], members: { 1: null, 2: null }, newPvcs: [0] },
+    'unknown',
+    /may hold data that the others lack/,
+  ],
   ['the pod still runs on a lost node', 'db-1', { isNodeDown: true }, 'findings', /Power its node off/],
   [
     'a member that maps to no pod may be its own',
@@ -181,7 +122,13 @@ test.each<readonly [string, string, Etcd, Replacement['verdict'], RegExp]>([
     /db-0 is not Ready\. With OrderedReady/,
   ],
   ['an empty pod would bootstrap', 'db-1', { start: 'bootstraps' }, 'findings', /would start a second cluster/],
-  ['the start-up is unknown', 'db-1', { start: 'file' }, 'unknown', /unknown-start-scripts/],
+  [
+    'the start-up is unknown',
+    'db-1',
+    { start: 'file' },
+    'unknown',
+    /Confirm that .*`kubectl raft replace sts\/db -n demo --pod=db-1 --script-joins`/,
+  ],
   [
     'a partition keeps the old template',
     'db-1',

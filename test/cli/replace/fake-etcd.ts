@@ -4,7 +4,7 @@ import { status } from '../../../src/cli/commands/status.ts';
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Targets } from '../../../src/cli/io/arguments.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
-import type { Replacement } from '../../../src/cli/replace/replacement.ts';
+import type { Replacement } from '../../../src/cli/replace/preview.ts';
 import { fakeCluster, metadataOf } from '../fake-cluster.ts';
 import type { Responder } from '../fake-cluster.ts';
 
@@ -31,6 +31,8 @@ export interface Etcd {
   readonly revision?: string;
   /** Merged into the metadata of db-1. */
   readonly metadata?: object;
+  /** Their PVCs were created a day after the others. */
+  readonly newPvcs?: readonly number[];
   readonly isNodeDown?: boolean;
   /** Merged into the spec and status of a RaftCluster. Default: there is none. */
   readonly raftCluster?: { readonly spec?: object; readonly health?: string };
@@ -100,7 +102,10 @@ export async function etcd(store: Etcd = {}) {
       status: down.includes(n) ? { phase: 'Pending' } : running(n),
     })),
     persistentvolumeclaims: ordinals.map((n) => ({
-      metadata: metadataOf(`data-db-${n}`),
+      metadata: {
+        ...metadataOf(`data-db-${n}`),
+        ...(store.newPvcs?.includes(n) && { creationTimestamp: '2027-01-02T00:00:00Z' }),
+      },
       spec: { volumeName: `pv-${n}` },
     })),
     persistentvolumes: ordinals.map((n) => ({ metadata: metadataOf(`pv-${n}`) })),

@@ -3,7 +3,7 @@ import { describe, expect, jest, test } from '@jest/globals';
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
 import { procedures } from '../../../src/cli/replace/procedures.ts';
-import type { Replacement } from '../../../src/cli/replace/replacement.ts';
+import type { Replacement } from '../../../src/cli/replace/preview.ts';
 import type { Subject } from '../../../src/cli/replace/subject.ts';
 import { Container } from '../../../src/controller/observe/container.ts';
 import { fakeNats } from '../fake-nats.ts';
@@ -29,7 +29,7 @@ describe('NATS', () => {
     expect(await nats(store)).toMatchObject({ verdict: 'findings', losses, commands: [] });
     const accepted = await nats(store, { acceptDataLoss: true });
     expect(accepted).toMatchObject({ verdict: 'healthy', summary: expect.stringContaining('may lose data'), losses });
-    expect(accepted.commands[0]).toContain('--replace db-2 --accept-data-loss');
+    expect(accepted.commands[0]).toContain('--pod=db-2 --accept-data-loss');
   });
 
   test('a fuller copy is kept, and the short one may be replaced', async () => {

@@ -35,7 +35,7 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   const results = await Promise.all([admin.run(`${restart} --yes`), admin.run(`${restart} --yes`)]);
   expect(results.toSorted((a, b) => a.code - b.code)).toMatchObject([
     { code: 0, stdout: expect.stringMatching(/^Continuing[^]*Transferred leadership from arc-2[^]*Evicted pod arc-2/) },
-    { code: 1, stderr: expect.stringContaining('Another restart of StatefulSet arc is running') },
+    { code: 1, stderr: expect.stringContaining('Another restart or replacement of StatefulSet arc is running') },
   ]);
   const longest = await pause();
   const readBack = await writes.end();

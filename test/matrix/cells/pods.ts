@@ -11,7 +11,7 @@ const ORDINALS = { minority: [1], majority: [0, 1] };
 
 export const CRASH_LOOP = /crash-?loop/i;
 
-export const NO_REPLACEMENT = /^(?!.*(--replace|lost its volume))/;
+export const NO_REPLACEMENT = /^(?!.*(raft replace|lost its volume))/;
 
 /** As the plugin quotes them, without the value. */
 const TYPO_LINES = {
@@ -86,7 +86,7 @@ function hungAfterRestarts(): Scenario {
   const scenario = hung('minority');
   return {
     ...scenario,
-    cause: [...scenario.cause, /^(?![^]*(crash-?loop|lost its volume|--replace))/i],
+    cause: [...scenario.cause, /^(?![^]*(crash-?loop|lost its volume|raft replace))/i],
     fail: async (subject) => {
       const [key = subject.keyOf('')] = subject.pods(ORDINALS.minority).map((pod) => subject.keyOf(pod));
       const runs = () => subject.twin.site.running().some((pod) => pod.key === key && pod.pid !== undefined);

@@ -15,7 +15,7 @@ const shortCopy: Scenario = {
   // The difference must last for 30 s.
   detection: 75,
   cause: [podNamed(2), /lacks messages/, /\$G\/ledger/],
-  directCause: [/nats-2 lacks messages .* \$G\/ledger \(\d\d of 100\)/, /--replace nats-2/],
+  directCause: [/nats-2 lacks messages .* \$G\/ledger \(\d\d of 100\)/, /replace .*--pod=nats-2/],
   alerts: ['RaftClusterReplicasBehind'],
   remains: async (subject) => {
     const counts = await subject.storeAs(Nats).messagesIn(LEDGER);

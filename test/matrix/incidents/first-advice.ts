@@ -7,7 +7,7 @@ export type Action = 'fix' | Advice;
 type Finding = NonNullable<ReportData['nextStep']>;
 
 /** It changes nothing itself, but has commands that do. */
-const FOLLOWS = ['PreviewReplacement'] as const;
+const FOLLOWS = ['ReplaceMember'] as const;
 
 /** What a user does, in order. The screen's advice ends with the finding of `nextStep`, and reading a log repairs nothing. */
 export function actionsOf(

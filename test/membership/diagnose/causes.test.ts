@@ -67,7 +67,7 @@ test.each(scopes)('every finding has a step, whatever is wrong with %s', (_, aff
 
 test.each([
   ['NOSPACE', ['db-1'], 'alarm on member db-1 and rejects writes. ', 'DisarmEtcdAlarms'],
-  ['CORRUPT', ['db-1'], 'alarm on member db-1 and rejects reads and writes. ', 'PreviewReplacement'],
+  ['CORRUPT', ['db-1'], 'alarm on member db-1 and rejects reads and writes. ', 'ReplaceMember'],
   ['CORRUPT', [], 'alarm and rejects reads and writes. ', 'RecoverData'],
   ['FUTURE', [], 'alarm. ', 'DisarmEtcdAlarms'],
 ])('the alarm %s on %j has its own step', (name, members, state, kind) => {

@@ -71,7 +71,7 @@ describe('a difference', () => {
     expect(problems(world)).toEqual(['arc-2 MessagesMissing']);
     expect(conditionOf(world, 'Ready')).toMatch(/^True VoterNotLive: .*Messages are missing on arc-2/);
     expect(world.status.findings).toMatchObject([
-      { cause: 'MessagesMissing', subjects: ['arc-2'], steps: [{ kind: 'PreviewReplacement', pods: ['arc-2'] }] },
+      { cause: 'MessagesMissing', subjects: ['arc-2'], steps: [{ kind: 'ReplaceMember', pods: ['arc-2'] }] },
     ]);
     poll(world, 30, () => ({ kind: 'unknown', cause: 'timeout' }));
     expect(problems(world)).toEqual(['arc-2 MessagesMissing']);

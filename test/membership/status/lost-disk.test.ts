@@ -27,8 +27,8 @@ test('a member whose desired pod crash-loops may have lost its disk, and the sta
     reason: 'MayHaveLostDisk',
     live: false,
     message: expect.stringContaining(
-      'Pod etcd-2 is crash-looping and may have lost its volume. If its log shows lost or damaged data, get the steps ' +
-        'that replace its member from `kubectl raft status arc -n db --replace etcd-2`. Check `kubectl logs -n db etcd-2` ' +
+      'Pod etcd-2 is crash-looping and may have lost its volume. If its log shows lost or damaged data, replace its ' +
+        'member with `kubectl raft replace arc -n db --pod=etcd-2`. Check `kubectl logs -n db etcd-2` ' +
         `(docs/runbooks/lost-disk.md). If the volume is lost, do not wait: run \`etcdctl member remove ${world.id('etcd-2')} && ` +
         'kubectl delete pod etcd-2 -n db`. Never delete a volume that may hold the only good copy.',
     ),

@@ -209,7 +209,7 @@ describe('a new store whose first pod is not Ready, and is the only one', () => 
 
 describe('beside a leader', () => {
   const messageOf = (world: Cluster) => world.reconcile().status.members?.[1]?.message ?? '';
-  const replace = 'kubectl raft status arc -n db --replace arc-1';
+  const replace = 'kubectl raft replace arc -n db --pod=arc-1';
 
   test.each(problems)('a voter in %s is named with that reason', (reason, facts, command) => {
     const world = down(known(), facts, 'arc-1');

@@ -50,7 +50,7 @@ test('an alarm comes before a missing member, and names the replacement of a cor
   expect(conditionOf(world, 'MembersInSync')?.reason).toBe('MemberMissing');
   expect(conditionOf(world, 'Ready')).toMatchObject({
     reason: 'StoreAlarm',
-    message: expect.stringMatching(/^etcd raised the CORRUPT alarm .*`kubectl raft status arc -n db --replace arc-1`/),
+    message: expect.stringMatching(/^etcd raised the CORRUPT alarm .*`kubectl raft replace arc -n db --pod=arc-1`/),
   });
 });
 

@@ -69,12 +69,7 @@ function allow(
   return refused.length === 0 ? undefined : allowDeletion(type, refused, namespace, shell);
 }
 
-export function allowDeletion(
-  type: 'pod' | 'pvc',
-  names: readonly string[],
-  namespace: string,
-  { kubectl }: Shell,
-): string {
+function allowDeletion(type: 'pod' | 'pvc', names: readonly string[], namespace: string, { kubectl }: Shell): string {
   return kubectl`annotate ${type} ${names} -n ${namespace} --overwrite --field-manager=${manualManager} ${allowDeletionKey}=true`;
 }
 

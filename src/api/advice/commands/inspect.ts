@@ -67,11 +67,5 @@ export const inspectCommands = {
     named('namespace', 'raftCluster'),
     ({ namespace, raftCluster }, { raft, target }) => raft`status ${target(raftCluster)} -n ${namespace}`,
   ),
-  PreviewReplacement: stored(
-    'Reads',
-    named('namespace', 'raftCluster', 'pods'),
-    ({ namespace, raftCluster, pods }, { raft, target }) =>
-      raft`status ${target(raftCluster)} -n ${namespace} --replace ${pods}`,
-  ),
   CheckInstallation: stored('Reads', named('namespace'), ({ namespace }, { raft }) => raft`check -n ${namespace}`),
 } as const;

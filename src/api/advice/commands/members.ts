@@ -26,6 +26,12 @@ export const memberCommands = {
       kubectl`scale raft/${raftCluster} -n ${namespace} --replicas=${replicas}`,
   ),
   // `restart` applies the stop rule itself, on fresh reads.
+  ReplaceMember: stored(
+    'Changes',
+    named('namespace', 'raftCluster', 'pods'),
+    ({ namespace, raftCluster, pods }, { raft, target }) =>
+      raft`replace ${target(raftCluster)} -n ${namespace} ${pods.map((pod) => `--pod=${pod}`)}`,
+  ),
   RestartAll: stored(
     'Changes',
     named('namespace', 'statefulSet'),

@@ -152,8 +152,8 @@ export function opening(when: Opening, lead: string): Wording {
 
 export function replaceStep(pod: string, when: Opening, { facts, settings: { namespace } }: Context): Step {
   return step(
-    { kind: 'PreviewReplacement', namespace, raftCluster: facts.cluster.name, pods: [pod] },
-    opening(when, 'get the steps that replace its member from'),
+    { kind: 'ReplaceMember', namespace, raftCluster: facts.cluster.name, pods: [pod] },
+    opening(when, 'replace its member with'),
   );
 }
 

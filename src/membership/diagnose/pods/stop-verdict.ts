@@ -6,7 +6,6 @@ import { firstFailure } from '../../model/check.ts';
 import type { PodStorage } from '../../model/storage.ts';
 import { knownSets } from '../../plan/disruption/budget/guard-context.ts';
 import type { RolloutStep } from '../../plan/disruption/budget/outdated-pods.ts';
-import { replacementHold } from '../../plan/disruption/restart/replacement.ts';
 import { asRollout } from '../../plan/disruption/restart/restart.ts';
 import { dataChecks } from '../../plan/disruption/rollout/data-checks.ts';
 import type { RolloutContext } from '../../plan/disruption/rollout/pod-health.ts';
@@ -97,15 +96,4 @@ function asJudged(
     { selected: new Set(storage.keys()), removed, operator: undefined, failingSince: memory.failingSince, now },
   );
   return hasQuorum ? rolling : { ...rolling, desiredBudget: undefined };
-}
-
-/** For a replacement, whose preview has fresh reads, and has made the user accept the `losses`. */
-export function replacementVerdict(
-  step: RolloutStep,
-  rolling: RolloutContext,
-  losses: readonly string[],
-): StopVerdict | undefined {
-  if (replacementHold(step, rolling)) return undefined;
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion, typescript/no-unsafe-class-instance-assignment -- the brand exists for the compiler only
-  return { loss: losses.length > 0 ? losses.join(' ') : undefined } as StopVerdict;
 }

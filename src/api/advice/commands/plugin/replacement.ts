@@ -1,61 +1,47 @@
 import { manualManager } from '../../../manual-change.ts';
-import { local, stopping } from '../builder.ts';
-import type { Shell } from '../builder.ts';
-import { allowDeletion } from '../deletions.ts';
+import { sh } from '../../../shell.ts';
+import { local } from '../builder.ts';
 
-/** Keeps a deleted pod Terminating, so that neither its container nor its successor starts before its member is removed. */
-export const holdFinalizer = 'raftcluster.dev/replacement';
-
-interface OfPod {
-  readonly namespace: string;
-  readonly pod: string;
+/** What a PVC must request to be bound to a volume. */
+export interface VolumeRequest {
+  readonly storageClassName: string;
+  readonly accessModes: readonly string[];
+  readonly resources: { readonly requests: { readonly storage: string } };
 }
 
-/** The lines of the script that `status --replace` prints, apart from those of a store's client. No status holds them. */
+/** The steps before and after `kubectl raft replace`. No status holds them. */
 export const replacementCommands = {
-  // The script may be pasted long after it was printed, or twice.
-  RecheckReplacement: local<
-    OfPod & { readonly target: string; readonly flags: readonly string[]; readonly plan: string }
-  >(
-    'Reads',
-    ({ namespace, pod, target, flags, plan }, { raft }) =>
-      raft`status ${target} -n ${namespace} --replace ${pod} ${flags} -o json | grep ${plan} >/dev/null || ! echo 'The state has changed. Run the preview again.'`,
+  /** `store` is the target as the user typed it, with the flags that reach it. */
+  RunReplacement: local<{
+    readonly namespace: string;
+    readonly store: readonly string[];
+    readonly pods: readonly string[];
+    readonly flags: readonly string[];
+  }>(
+    'Changes',
+    ({ namespace, store, pods, flags }, { raft }) =>
+      raft`replace ${store} -n ${namespace} ${pods.map((pod) => `--pod=${pod}`)} ${flags}`,
   ),
-  RetainVolume: local<{ readonly volume: string }>('Changes', ({ volume }, { kubectl }) => {
-    const patch = JSON.stringify({ spec: { persistentVolumeReclaimPolicy: 'Retain' } });
+  // Reserved by name, so that no other PVC gets the volume in between.
+  ClaimKeptVolume: local<{
+    readonly namespace: string;
+    readonly volume: string;
+    readonly pvc: string;
+    readonly request: VolumeRequest;
+  }>('Changes', ({ namespace, volume, pvc, request }, { kubectl }) => {
+    const patch = JSON.stringify({ spec: { claimRef: { name: pvc, uid: null, resourceVersion: null } } });
+    const spec = { ...request, volumeName: volume };
+    const object = JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: pvc }, spec });
+    const reserve = kubectl`patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
+    return `${reserve} && ${sh`echo ${object}`} | ${kubectl`create -n ${namespace} -f -`}`;
+  }),
+  // The provisioner then deletes a released volume and its data.
+  ReclaimKeptVolume: local<{ readonly volume: string }>('MayLoseData', ({ volume }, { kubectl }) => {
+    const patch = JSON.stringify({ spec: { persistentVolumeReclaimPolicy: 'Delete' } });
     return kubectl`patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
   }),
-  HoldPod: local<OfPod>('Changes', (pod, shell) => patchPod(pod, { finalizers: [holdFinalizer] }, shell)),
-  ReleasePod: local<OfPod>('Changes', (pod, shell) =>
-    patchPod(pod, { '$deleteFromPrimitiveList/finalizers': [holdFinalizer] }, shell),
-  ),
-  // The kubelet sets this once the containers have stopped.
-  AwaitPodStop: local<OfPod>(
-    'Reads',
-    ({ namespace, pod }, { kubectl }) =>
-      kubectl`wait pod ${pod} -n ${namespace} --for=${'jsonpath={.metadata.deletionGracePeriodSeconds}=0'} --timeout=5m`,
-  ),
-  AllowDeletion: local<{ readonly namespace: string; readonly type: 'pod' | 'pvc'; readonly names: readonly string[] }>(
-    'Changes',
-    ({ namespace, type, names }, shell) => allowDeletion(type, names, namespace, shell),
-  ),
-  DeleteReplacedPod: stopping(
-    local<OfPod & { readonly isForced: boolean; readonly waits: boolean }>(
-      'MayLoseQuorum',
-      ({ namespace, pod, isForced, waits }, { kubectl }) => {
-        const flags = [...(isForced ? ['--force', '--grace-period=0'] : []), ...(waits ? [] : ['--wait=false'])];
-        return kubectl`delete pod ${pod} -n ${namespace} ${flags}`;
-      },
-    ),
-  ),
-  DeleteReplacedPvcs: stopping(
-    local<{ readonly namespace: string; readonly pvcs: readonly string[] }>(
-      'MayLoseData',
-      ({ namespace, pvcs }, { kubectl }) => kubectl`delete pvc ${pvcs} -n ${namespace} --wait=false`,
-    ),
+  DeleteKeptVolume: local<{ readonly volume: string }>(
+    'MayLoseData',
+    ({ volume }, { kubectl }) => kubectl`delete pv ${volume}`,
   ),
 } as const;
-
-function patchPod({ namespace, pod }: OfPod, metadata: object, { kubectl }: Shell): string {
-  return kubectl`patch pod ${pod} -n ${namespace} --field-manager=${manualManager} -p ${JSON.stringify({ metadata })}`;
-}

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { allowDeletionKey } from '../../src/api/deletion-guard.ts';
 import { Forbidden } from '../../src/cli/kube/api.ts';
 import type { Api } from '../../src/cli/kube/api.ts';
-import { deletePod } from '../../src/cli/restart/delete-pod.ts';
+import { deleteGuarded } from '../../src/cli/restart/guarded-deletion.ts';
 import { pods } from '../../src/kube/resource.ts';
 
 const polled = { namespace: 'db', name: 'db-0', uid: 'uid', resourceVersion: '1' };
@@ -15,10 +15,6 @@ class Server {
   isDeleted = false;
   denial = `annotate it with ${allowDeletionKey}=true`;
   afterPatch = (): unknown => undefined;
-
-  async list() {
-    return [this.#pod];
-  }
 
   async patch(
     _: unknown,
@@ -41,7 +37,7 @@ class Server {
   }
 
   async run() {
-    return deletePod(this as unknown as Api, polled);
+    return deleteGuarded(this as unknown as Api, 'pod', polled);
   }
 
   get #pod() {
@@ -72,7 +68,9 @@ test.each<[string, (server: Server) => unknown, string]>([
 
 test('names the command that removes an override which may be left', async () => {
   const server = new Server();
-  server.afterPatch = () => server.version++;
-  server.list = async () => Promise.reject(new Error('timeout'));
+  server.afterPatch = () => {
+    server.version++;
+    server.patch = async () => Promise.reject(new Error('timeout'));
+  };
   await expect(server.run()).rejects.toThrow(`kubectl annotate pod db-0 -n db ${allowDeletionKey}-`);
 });

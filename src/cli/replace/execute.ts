@@ -1,0 +1,105 @@
+import type { Message } from '../../api/advice/message.ts';
+import { evidence, text } from '../../api/advice/text.ts';
+import { labelOf } from '../../api/text.ts';
+import { pods } from '../../kube/resource.ts';
+import { labelIn } from '../../membership/model/identity.ts';
+import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
+import { Refusal } from '../io/outcome.ts';
+import type { Api } from '../kube/api.ts';
+import { deleteGuarded } from '../restart/guarded-deletion.ts';
+import { maxAge } from '../restart/pace.ts';
+import type { Poll, Store } from '../restart/store.ts';
+import { setHold } from './hold.ts';
+import { retainVolume } from './kept-volumes.ts';
+import type { Action } from './steps.ts';
+
+/** `sent` is no proof that a change has taken effect. Only the next poll shows that. `unknown` may take effect later. */
+export interface Outcome {
+  readonly kind: 'sent' | 'failed' | 'unknown';
+  readonly message: Message;
+}
+
+export interface Site {
+  readonly api: Api;
+  readonly store: Pick<Store, 'onLeader'>;
+  readonly poll: Poll;
+  /** The name of the pod that is replaced. */
+  readonly pod: string;
+}
+
+/** Sends one write, once. Throws for an error of the API server, and `Refusal` if the store will never accept it. */
+export async function execute(action: Exclude<Action, { kind: 'Record' }>, site: Site): Promise<Outcome> {
+  const { api, poll, pod } = site;
+  const { namespace } = poll.snapshot;
+  const memberNamed = (id: string) => labelIn(poll.cluster.context.raft.configuration, id);
+  switch (action.kind) {
+    case 'RetainVolume':
+      await retainVolume(api, action.volume);
+      return sent(`Set PersistentVolume ${action.volume.name} to Retain.`);
+    case 'HoldPod':
+      await setHold(api, action.pod, true);
+      return sent(`Added a finalizer that keeps pod ${pod} from restarting.`);
+    case 'StopPod':
+      await deleteGuarded(api, 'pod', { ...action.pod.metadata, namespace });
+      return sent(`Stopping pod ${pod}.`);
+    case 'DeletePvc':
+      await deleteGuarded(api, 'pvc', { ...action.pvc, namespace });
+      return sent(`Deleted PVC ${action.pvc.name}.`);
+    case 'ReleasePod':
+      await setHold(api, action.pod, false);
+      return sent(`Released pod ${pod}, which Kubernetes recreates with an empty volume.`);
+    case 'ForceDeletePod':
+      await api.delete(pods, { namespace, name: pod, uid: action.pod.metadata.uid, gracePeriodSeconds: 0 });
+      return sent(`Force-deleted pod ${pod}.`);
+    case 'TransferLeadership':
+      return change(site, `Transferred leadership from ${pod} to ${labelOf(action.to)}.`, async (node, driver, may) =>
+        driver.transferLeadership?.(node, action.to.id, may),
+      );
+    case 'RemoveMember':
+      return change(site, `Removed member ${memberNamed(action.member)}.`, async (node, driver, may) =>
+        driver.remove(node, action.member, may),
+      );
+    case 'DisarmAlarm':
+      return change(site, 'Cleared the CORRUPT alarm of the removed member.', async (node, driver, may) =>
+        driver.disarmCorruption?.(node, action.member, may),
+      );
+    case 'AddLearner':
+      return change(site, `Added a learner for pod ${pod}.`, async (node, driver, may) =>
+        driver.changeLearner?.(node, { peerUrl: action.peerUrl }, may),
+      );
+    case 'PromoteLearner':
+      return change(site, `Promoted learner ${memberNamed(action.member)}.`, async (node, driver, may) =>
+        driver.changeLearner?.(node, { member: action.member }, may),
+      );
+  }
+}
+
+function sent(message: string): Outcome {
+  return { kind: 'sent', message };
+}
+
+type Response = Awaited<
+  ReturnType<NonNullable<StoreDriver['remove' | 'changeLearner' | 'transferLeadership']>> | undefined
+>;
+
+async function change(
+  { store, poll }: Site,
+  success: string,
+  send: (node: AdminNode, driver: StoreDriver, mayStillSend: () => boolean) => Promise<Response>,
+): Promise<Outcome> {
+  const response = await store.onLeader(poll, async (node, driver) => send(node, driver, () => poll.age() <= maxAge));
+  if (!response) return { kind: 'failed', message: 'The leader has changed.' };
+  const { kind } = response;
+  if (kind === 'done' || kind === 'removed' || kind === 'absent') return sent(success);
+  if (kind === 'unauthorized' || kind === 'forbidden' || kind === 'unsupported') throw removalRefusal(kind, poll);
+  const cause = evidence('the leader', 'message' in response ? response.message : kind);
+  return kind === 'unknown'
+    ? { kind, message: text`A request to the leader has no known outcome: ${cause}` }
+    : { kind: 'failed', message: text`The leader did not accept a request: ${cause}` };
+}
+
+export function removalRefusal(cause: 'unauthorized' | 'forbidden' | 'unsupported', { cluster }: Poll): Refusal {
+  if (cause === 'unsupported') return new Refusal('This version of the store has no API that removes a member.');
+  const flag = cluster.context.settings.store.auth.password ? '--password-secret' : '--token-secret';
+  return new Refusal(`The credentials may not remove members. Pass ${flag} with credentials that may.`);
+}

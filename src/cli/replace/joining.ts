@@ -1,0 +1,69 @@
+/** The second half of a replacement: the empty pod becomes a member. */
+import type { Message } from '../../api/advice/message.ts';
+import { sentences, text } from '../../api/advice/text.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
+import { podOfMember } from '../../membership/model/identity.ts';
+import type { SetFacts } from '../../membership/model/observation.ts';
+import { asRollout, planRestart } from '../../membership/plan/disruption/restart/restart.ts';
+import type { Inspection } from '../inspect/inspect.ts';
+import { startFindings } from '../report/vault-setup.ts';
+import { whyAwaited } from '../restart/awaited-pod.ts';
+import type { Poll } from '../restart/store.ts';
+import { blockingVoter, managesLearner } from './etcd.ts';
+import type { ReplacementRecord } from './record.ts';
+import type { Request } from './request.ts';
+import type { Action, Wait } from './steps.ts';
+
+export interface Joining {
+  readonly poll: Poll;
+  readonly inspection: Inspection;
+  readonly set: SetFacts;
+  readonly record: ReplacementRecord;
+  readonly request: Request;
+  /** See `readRemovedPods`. */
+  readonly removed: readonly string[];
+  /** The pod has had the time that a healthy one takes. */
+  readonly isOverdue: boolean;
+}
+
+/** Only the user can make the pod a member, unless the cause passes by itself. */
+export interface NeedsUser {
+  readonly kind: 'NeedsUser';
+  readonly message: Message;
+}
+
+/** Undefined once the pod is a live member that has caught up. */
+export function nextJoiningStep(joining: Joining): Action | Wait | NeedsUser | undefined {
+  const { poll, set, record, request, removed, isOverdue } = joining;
+  const { cluster } = poll;
+  const { pod, role } = record;
+  const restart = {
+    ...poll,
+    scope: [pod],
+    selected: new Set([record.podUid]),
+    nonVoters: role === 'nonVoter' ? [pod] : [],
+    nonMembers: role === 'nonMember' ? [pod] : [],
+    removed,
+    failingSince: undefined,
+    now: cluster.context.now,
+  };
+  const { next } = planRestart(cluster, restart);
+  if (next.kind === 'done') return undefined;
+  const { raft, settings, traits } = cluster.context;
+  const member = raft.configuration.find(({ name }) => podOfMember(name, settings) === pod);
+  const hasQuorum = asRollout(cluster, restart).desiredBudget !== undefined;
+  // etcd would also promote a learner that has just died, which can cost the quorum.
+  const isLiveLearner = member !== undefined && member.suffrage !== 'Voter' && raft.live.has(member.id);
+  if (hasQuorum && isLiveLearner && managesLearner(set, poll.operator))
+    return { kind: 'PromoteLearner', member: member.id };
+  const blocker = hasQuorum && traits.joining && !member ? blockingVoter(cluster, request) : undefined;
+  const task = blocker ?? (hasQuorum ? unsealing(joining) : undefined);
+  if (task !== undefined) return { kind: 'NeedsUser', message: task };
+  const state = 'message' in next ? explain(next.message, cluster) : undefined;
+  return { kind: 'Wait', message: sentences(state, whyAwaited(pod, poll, isOverdue)) };
+}
+
+function unsealing({ inspection, record: { pod } }: Joining): Message | undefined {
+  const finding = startFindings(inspection).find(({ subjects }) => subjects.includes(pod));
+  return finding && text`Pod ${pod} has an empty volume, and is not unsealed. ${sentences(...finding.steps)}`;
+}

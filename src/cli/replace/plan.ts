@@ -1,0 +1,94 @@
+/** Decides whether a pod's member can be replaced now. The preview and every step of `replace` rest on this. */
+import { createHash } from 'node:crypto';
+
+import { render } from '../../api/advice/message.ts';
+import type { Message } from '../../api/advice/message.ts';
+import { sentences } from '../../api/advice/text.ts';
+import { counted, someOf } from '../../api/text.ts';
+import { explain } from '../../membership/diagnose/advice/explain.ts';
+import { firstFailure } from '../../membership/model/check.ts';
+import { inTermsOfFlags } from '../io/arguments.ts';
+import { reaching, viaStatefulSets } from '../io/steps.ts';
+import { dataRisks, replacementChecks, rolloutOf } from './checks.ts';
+import { unverified } from './procedure.ts';
+import type { Objection, Procedure } from './procedure.ts';
+import { procedures } from './procedures.ts';
+import type { Subject } from './subject.ts';
+
+export interface Plan {
+  /** Changes with the pod, its member and what the user has to accept. */
+  readonly id: string;
+  readonly procedure: Procedure;
+  /** What the store may lose with the volume. */
+  readonly losses: readonly string[];
+  /** Why the old volume cannot be kept. */
+  readonly unkept: readonly string[];
+  readonly notes: readonly Message[];
+}
+
+export function planFor(subject: Subject): Plan | Objection {
+  const { pod, members, workload, volumes, record } = subject;
+  const procedure = firstFailure(replacementChecks, subject, rolloutOf(subject)) ?? procedures[workload.type](subject);
+  if ('verdict' in procedure) return { ...procedure, message: forUser(procedure.message, subject) };
+  // A stopped pod cannot list its data.
+  const known = subject.wasStopped ? record?.losses : undefined;
+  const risks = known ? [] : dataRisks(subject);
+  const passing = risks.find(({ isLasting }) => !isLasting);
+  if (passing) return unverified(forUser(passing.message, subject));
+  const losses =
+    known ??
+    [
+      ...risks.map(({ message, remedy }) => render(explain(sentences(message, remedy), subject.cluster))),
+      ...(procedure.losses ?? []),
+    ].map((loss) => inTermsOfFlags(loss));
+  const { unkept } = volumes;
+  const id = createHash('sha256')
+    .update(JSON.stringify([pod.uid, members.map((member) => member.id), losses, unkept, subject.isStranded]))
+    .digest('hex')
+    .slice(0, 10);
+  const notes = [
+    quorumNote(subject, losses.length > 0),
+    ...warnings(subject),
+    ...volumeNotes(subject),
+    ...procedure.notes.map((note) => forUser(note, subject)),
+  ];
+  return { id, procedure, losses, unkept, notes };
+}
+
+export function lossRefusal(losses: readonly string[]): Message {
+  return sentences(
+    ...losses,
+    'Keep the volume, or see docs/guides/replace-member.md#data-on-one-member-only.',
+    'To replace it anyway, pass --accept-data-loss.',
+  );
+}
+
+export function forUser(message: Message, { inspection }: Pick<Subject, 'inspection'>): Message {
+  return reaching(inTermsOfFlags(message), viaStatefulSets(inspection.given));
+}
+
+function quorumNote({ cluster, members }: Subject, isLossy: boolean): string {
+  const { liveVoters, quorum } = cluster.context.raft;
+  const others = liveVoters.filter((id) => !members.some((member) => member.id === id)).length;
+  return `${counted(others, 'other voter')} ${others === 1 ? 'is' : 'are'} live (quorum: ${quorum})${isLossy ? '' : ', with all committed data'}.`;
+}
+
+function warnings({ pod, members, isStranded, removed }: Subject): readonly string[] {
+  return [
+    members.length === 0 &&
+      `Pod ${pod.name} is not a member. If it ever ran as a cluster of its own, back up its volume first.`,
+    removed.length > 0 && `Most pods are not members (${someOf(removed)}). Check that the cluster has your data.`,
+    isStranded &&
+      `The node of ${pod.name} does not respond, so the pod is force-deleted. Make sure that the node is off.`,
+  ].filter((warning) => warning !== false);
+}
+
+function volumeNotes({ volumes: { data, others } }: Subject): readonly string[] {
+  return [
+    ...data.flatMap(({ name, volume, nextClass }) => [
+      volume !== undefined && `PersistentVolume ${volume.name} is kept as a backup until you delete it.`,
+      nextClass !== undefined && `The new PVC ${name} gets the storage class ${nextClass}.`,
+    ]),
+    ...others.map((name) => `PVC ${name} is kept. If it ties the pod to a dead node, delete it too.`),
+  ].filter((note) => note !== false);
+}

@@ -1,0 +1,54 @@
+import type { Message } from '../../api/advice/message.ts';
+import { sentences, text } from '../../api/advice/text.ts';
+import type { Verdict } from '../io/outcome.ts';
+import { lossRefusal, planFor } from './plan.ts';
+import { unsafe } from './procedure.ts';
+import type { Objection } from './procedure.ts';
+import { requestStep } from './request.ts';
+import type { Subject } from './subject.ts';
+
+/** The field `replacement` of the JSON and YAML output of `status --replace`. */
+export interface Replacement<Words = string> {
+  readonly pod: string;
+  readonly verdict: Verdict;
+  readonly summary: string;
+  readonly notes: readonly Words[];
+  /** What may be lost with the volume. Absent if nothing is, or if something else already forbids the replacement. */
+  readonly losses?: readonly string[];
+  /** Changes with the pod, its member and the losses. Only if the verdict is healthy. */
+  readonly plan?: string;
+  /** Shell commands, to be joined with `&&`. Empty unless the verdict is healthy. */
+  readonly commands: readonly Words[];
+}
+
+/** A script gets a command that cannot prompt, runs only this plan, and leaves steps such as unsealing to the script. */
+export function previewOf(subject: Subject, acceptsLosses: boolean, isForScript: boolean): Replacement<Message> {
+  const { name: pod, namespace } = subject.pod;
+  const plan = planFor(subject);
+  if ('verdict' in plan) return refused(pod, plan);
+  const { id, losses, unkept, notes } = plan;
+  const isLossy = losses.length > 0;
+  if (isLossy && !acceptsLosses) return { ...refused(pod, unsafe(lossRefusal(losses))), losses };
+  const flags = [
+    ...(isLossy || unkept.length > 0 ? ['--accept-data-loss'] : []),
+    ...(isForScript ? ['--yes', '--no-wait', `--plan=${id}`] : []),
+  ];
+  return {
+    pod,
+    verdict: 'healthy',
+    summary: `Replacing ${pod} ${isLossy ? 'keeps quorum, but may lose data' : 'is safe now'}.`,
+    notes: [...notes, ...unkept, ...losses.map((loss) => text`Accepted: ${loss}`)],
+    ...(isLossy && { losses }),
+    plan: id,
+    commands: [sentences(requestStep(namespace, subject.request, { lead: '', form: 'bare', tail: '' }, flags))],
+  };
+}
+
+function refused(pod: string, objection: Objection): Replacement<Message> {
+  const { verdict, message } = objection;
+  return { pod, verdict, summary: refusalSummary(pod, objection), notes: [message], commands: [] };
+}
+
+export function refusalSummary(pod: string, { verdict }: Objection): string {
+  return `Replacing ${pod} ${verdict === 'unknown' ? 'is not known to be safe' : 'is not safe now'}.`;
+}

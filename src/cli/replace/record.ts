@@ -1,0 +1,40 @@
+/** What a replacement has begun. It is kept in the StatefulSet's Lease, so that another run can continue. */
+import { z } from 'zod';
+
+import type { RestartLease } from '../restart/lease.ts';
+
+const recordSchema = z.object({
+  pod: z.string(),
+  /** UIDs of the pod and the PVCs that are replaced. */
+  podUid: z.string(),
+  pvcUids: z.array(z.string()).readonly(),
+  /** The PersistentVolumes that are kept. */
+  volumes: z.array(z.string()).readonly(),
+  /** The old member, if it has to be removed. */
+  member: z.string().optional(),
+  peerUrl: z.string().optional(),
+  /** What the pod is once it is back. */
+  role: z.enum(['voter', 'nonVoter', 'nonMember']),
+  /** It was a live member until the replacement stopped it. `losses` were determined while it still ran. */
+  wasLive: z.boolean(),
+  losses: z.array(z.string()).readonly(),
+  plan: z.string(),
+  /** When a run last worked on it, in wall milliseconds. */
+  updatedAt: z.number(),
+});
+
+export type ReplacementRecord = Readonly<z.output<typeof recordSchema>>;
+
+/** An unreadable record counts as none, which only makes a run check and repeat every step. */
+export function parseRecords(json: string | undefined): readonly ReplacementRecord[] {
+  try {
+    return z.array(recordSchema).parse(JSON.parse(json ?? '[]'));
+  } catch {
+    return [];
+  }
+}
+
+export async function readRecords(leases: readonly RestartLease[]): Promise<readonly ReplacementRecord[]> {
+  const stored = await Promise.all(leases.map(async (lease) => lease.readReplacements()));
+  return stored.flatMap(parseRecords);
+}

@@ -1,0 +1,24 @@
+import type { Step, Wording } from '../../api/advice/step.ts';
+import { step } from '../../api/advice/step.ts';
+
+/** What the user asked for. */
+export interface Request {
+  /** The target as the user typed it, with the flags that reach it. */
+  readonly store: readonly string[];
+  /** In the order of their replacement. */
+  readonly pods: readonly string[];
+  /** The user has confirmed what a start script does that the pod template does not show. */
+  readonly scriptJoins: boolean;
+}
+
+/** The command for this request, with more flags. */
+export function requestStep(namespace: string, request: Request, wording: Wording, more: readonly string[] = []): Step {
+  const { store, pods, scriptJoins } = request;
+  const flags = [...(scriptJoins ? ['--script-joins'] : []), ...more];
+  return step({ kind: 'RunReplacement', namespace, store, pods, flags }, wording);
+}
+
+/** Lowest ordinal first, because with OrderedReady no pod is created before the lower ones are Ready. */
+export function inOrder(pods: readonly string[]): readonly string[] {
+  return pods.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+}
