@@ -17,8 +17,8 @@ describe('a new store touches only its folder, the table, the list of drivers an
     'src/cli/discover/stores.ts',
     'src/cli/logs/logged-cause.ts',
     'src/cli/network/peer-ports.ts',
-    'src/cli/replace/procedures.ts',
-    'src/cli/replace/etcd.ts',
+    'src/cli/replace/plan/procedures.ts',
+    'src/cli/replace/plan/etcd.ts',
     'src/controller/observe/servers.ts',
   ];
   const shared = globSync('src/**/*.ts', { cwd: root }).filter((path) => !own.some((start) => path.startsWith(start)));

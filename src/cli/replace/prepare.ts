@@ -6,15 +6,15 @@ import { CommandError, Refusal } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 import type { Poll, Store } from '../restart/store.ts';
-import { removalRefusal } from './execute.ts';
-import { isReplaced } from './next.ts';
-import { planFor } from './plan.ts';
-import type { Plan } from './plan.ts';
+import { removalRefusal } from './run/execute.ts';
+import { isReplaced } from './run/next.ts';
+import { planFor } from './plan/plan.ts';
+import type { Plan } from './plan/plan.ts';
 import { refusalSummary } from './preview.ts';
-import type { Objection } from './procedure.ts';
+import type { Objection } from './plan/procedure.ts';
 import type { ReplacementRecord } from './record.ts';
 import type { Request } from './request.ts';
-import { hasPod, readSubject, workloadOf } from './subject.ts';
+import { hasPod, readSubject, workloadOf } from './read/subject.ts';
 
 /** An entry of `plan` in the JSON output. */
 export interface PodPlan {

@@ -2,9 +2,9 @@ import { describe, expect, jest, test } from '@jest/globals';
 
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
-import { procedures } from '../../../src/cli/replace/procedures.ts';
+import { procedures } from '../../../src/cli/replace/plan/procedures.ts';
 import type { Replacement } from '../../../src/cli/replace/preview.ts';
-import type { Subject } from '../../../src/cli/replace/subject.ts';
+import type { Subject } from '../../../src/cli/replace/read/subject.ts';
 import { Container } from '../../../src/controller/observe/container.ts';
 import { fakeNats } from '../fake-nats.ts';
 import type { FakeNats } from '../fake-nats.ts';

@@ -1,10 +1,10 @@
 /** The old PersistentVolumes outlive their PVCs. */
-import type { Message } from '../../api/advice/message.ts';
-import { step } from '../../api/advice/step.ts';
-import { sentences } from '../../api/advice/text.ts';
-import { persistentVolumes } from '../../kube/resource.ts';
-import type { Api } from '../kube/api.ts';
-import type { KeptVolume } from './volumes.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { step } from '../../../api/advice/step.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import { persistentVolumes } from '../../../kube/resource.ts';
+import type { Api } from '../../kube/api.ts';
+import type { KeptVolume } from '../read/volumes.ts';
 
 /** The reclaim policy before the replacement. */
 const policyAnnotation = 'raftcluster.dev/reclaim-policy';

@@ -1,26 +1,26 @@
 /** Reads what one pod's replacement depends on, and chooses its next step. */
-import { persistentVolumeClaims } from '../../kube/resource.ts';
-import { podOfMember } from '../../membership/model/identity.ts';
-import { showsContact } from '../../membership/state/signs-of-life.ts';
-import { pvcsOf } from '../../membership/views/volumes.ts';
-import type { Inspection } from '../inspect/inspect.ts';
-import type { Api } from '../kube/api.ts';
-import type { Session } from '../kube/session.ts';
-import { whyAwaited } from '../restart/awaited-pod.ts';
-import type { Poll } from '../restart/store.ts';
-import { downVoters } from './etcd.ts';
+import { persistentVolumeClaims } from '../../../kube/resource.ts';
+import { podOfMember } from '../../../membership/model/identity.ts';
+import { showsContact } from '../../../membership/state/signs-of-life.ts';
+import { pvcsOf } from '../../../membership/views/volumes.ts';
+import type { Inspection } from '../../inspect/inspect.ts';
+import type { Api } from '../../kube/api.ts';
+import type { Session } from '../../kube/session.ts';
+import { whyAwaited } from '../../restart/awaited-pod.ts';
+import type { Poll } from '../../restart/store.ts';
+import { downVoters } from '../plan/etcd.ts';
 import { nextJoiningStep } from './joining.ts';
 import type { NeedsUser } from './joining.ts';
-import { planFor } from './plan.ts';
-import type { Plan } from './plan.ts';
-import type { Objection } from './procedure.ts';
-import type { ReplacementRecord } from './record.ts';
-import { readRemovedPods } from './removed-pods.ts';
-import type { Request } from './request.ts';
+import { planFor } from '../plan/plan.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { Objection } from '../plan/procedure.ts';
+import type { ReplacementRecord } from '../record.ts';
+import { readRemovedPods } from '../read/removed-pods.ts';
+import type { Request } from '../request.ts';
 import { nextStep, retire } from './steps.ts';
 import type { Action, Wait } from './steps.ts';
-import { hasPod, readSubject, workloadOf } from './subject.ts';
-import type { Subject } from './subject.ts';
+import { hasPod, readSubject, workloadOf } from '../read/subject.ts';
+import type { Subject } from '../read/subject.ts';
 
 export interface Round {
   readonly session: Session;

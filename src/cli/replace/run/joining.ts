@@ -1,17 +1,17 @@
 /** The second half of a replacement: the empty pod becomes a member. */
-import type { Message } from '../../api/advice/message.ts';
-import { sentences, text } from '../../api/advice/text.ts';
-import { explain } from '../../membership/diagnose/advice/explain.ts';
-import { podOfMember } from '../../membership/model/identity.ts';
-import type { SetFacts } from '../../membership/model/observation.ts';
-import { asRollout, planRestart } from '../../membership/plan/disruption/restart/restart.ts';
-import type { Inspection } from '../inspect/inspect.ts';
-import { startFindings } from '../report/vault-setup.ts';
-import { whyAwaited } from '../restart/awaited-pod.ts';
-import type { Poll } from '../restart/store.ts';
-import { blockingVoter, managesLearner } from './etcd.ts';
-import type { ReplacementRecord } from './record.ts';
-import type { Request } from './request.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
+import { explain } from '../../../membership/diagnose/advice/explain.ts';
+import { podOfMember } from '../../../membership/model/identity.ts';
+import type { SetFacts } from '../../../membership/model/observation.ts';
+import { asRollout, planRestart } from '../../../membership/plan/disruption/restart/restart.ts';
+import type { Inspection } from '../../inspect/inspect.ts';
+import { startFindings } from '../../report/vault-setup.ts';
+import { whyAwaited } from '../../restart/awaited-pod.ts';
+import type { Poll } from '../../restart/store.ts';
+import { blockingVoter, managesLearner } from '../plan/etcd.ts';
+import type { ReplacementRecord } from '../record.ts';
+import type { Request } from '../request.ts';
 import type { Action, Wait } from './steps.ts';
 
 export interface Joining {

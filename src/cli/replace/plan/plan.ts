@@ -1,19 +1,19 @@
 /** Decides whether a pod's member can be replaced now. The preview and every step of `replace` rest on this. */
 import { createHash } from 'node:crypto';
 
-import { render } from '../../api/advice/message.ts';
-import type { Message } from '../../api/advice/message.ts';
-import { sentences } from '../../api/advice/text.ts';
-import { counted, someOf } from '../../api/text.ts';
-import { explain } from '../../membership/diagnose/advice/explain.ts';
-import { firstFailure } from '../../membership/model/check.ts';
-import { inTermsOfFlags } from '../io/arguments.ts';
-import { reaching, viaStatefulSets } from '../io/steps.ts';
+import { render } from '../../../api/advice/message.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import { counted, someOf } from '../../../api/text.ts';
+import { explain } from '../../../membership/diagnose/advice/explain.ts';
+import { firstFailure } from '../../../membership/model/check.ts';
+import { inTermsOfFlags } from '../../io/arguments.ts';
+import { reaching, viaStatefulSets } from '../../io/steps.ts';
 import { dataRisks, replacementChecks, rolloutOf } from './checks.ts';
 import { unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
 import { procedures } from './procedures.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from '../read/subject.ts';
 
 export interface Plan {
   /** Changes with the pod, its member and what the user has to accept. */

@@ -1,22 +1,22 @@
 /** An etcd member's ID belongs to its volume, so the old member is removed before the pod starts on an empty one. */
-import type { Message } from '../../api/advice/message.ts';
-import { sentences, text } from '../../api/advice/text.ts';
-import { labelOf } from '../../api/text.ts';
-import type { ClusterAssessment } from '../../membership/assess/assess.ts';
-import { templateProblem } from '../../membership/assess/rejoining.ts';
-import { explain } from '../../membership/diagnose/advice/explain.ts';
-import { alarmAdvice } from '../../membership/diagnose/pods/alarms.ts';
-import type { Member } from '../../membership/model/evidence.ts';
-import { podOfMember } from '../../membership/model/identity.ts';
-import { isDesired } from '../../membership/model/observation.ts';
-import type { SetFacts } from '../../membership/model/observation.ts';
-import { peerUrlOf } from '../../membership/model/peer-address.ts';
-import type { Operator } from '../restart/operator-facts.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
+import { labelOf } from '../../../api/text.ts';
+import type { ClusterAssessment } from '../../../membership/assess/assess.ts';
+import { templateProblem } from '../../../membership/assess/rejoining.ts';
+import { explain } from '../../../membership/diagnose/advice/explain.ts';
+import { alarmAdvice } from '../../../membership/diagnose/pods/alarms.ts';
+import type { Member } from '../../../membership/model/evidence.ts';
+import { podOfMember } from '../../../membership/model/identity.ts';
+import { isDesired } from '../../../membership/model/observation.ts';
+import type { SetFacts } from '../../../membership/model/observation.ts';
+import { peerUrlOf } from '../../../membership/model/peer-address.ts';
+import type { Operator } from '../../restart/operator-facts.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
-import { inOrder, requestStep } from './request.ts';
-import type { Request } from './request.ts';
-import type { Subject } from './subject.ts';
+import { inOrder, requestStep } from '../request.ts';
+import type { Request } from '../request.ts';
+import type { Subject } from '../read/subject.ts';
 
 export function etcdProcedure(subject: Subject): Procedure | Objection {
   const { pod, members, workload, cluster, record, request, isLive } = subject;

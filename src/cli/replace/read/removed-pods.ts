@@ -1,12 +1,12 @@
-import { persistentVolumeClaims } from '../../kube/resource.ts';
-import { podOfMember } from '../../membership/model/identity.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
-import type { SetFacts } from '../../membership/model/observation.ts';
-import type { Context } from '../../membership/state/context.ts';
-import { quorumOf } from '../../membership/views/quorum.ts';
-import { pvcsOf } from '../../membership/views/volumes.ts';
-import { parseTime } from '../../ports/wall-time.ts';
-import type { Api } from '../kube/api.ts';
+import { persistentVolumeClaims } from '../../../kube/resource.ts';
+import { podOfMember } from '../../../membership/model/identity.ts';
+import { desiredPodsOf } from '../../../membership/model/observation.ts';
+import type { SetFacts } from '../../../membership/model/observation.ts';
+import type { Context } from '../../../membership/state/context.ts';
+import { quorumOf } from '../../../membership/views/quorum.ts';
+import { pvcsOf } from '../../../membership/views/volumes.ts';
+import { parseTime } from '../../../ports/wall-time.ts';
+import type { Api } from '../../kube/api.ts';
 
 /** The controller creates the PVCs of parallel pods within this many milliseconds. */
 const creationSpread = 60_000;

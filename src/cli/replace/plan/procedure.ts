@@ -1,5 +1,5 @@
-import type { Message } from '../../api/advice/message.ts';
-import type { Subject } from './subject.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import type { Subject } from '../read/subject.ts';
 
 /** Why a member must not be replaced now. `unknown` if its safety could not be determined. */
 export interface Objection {

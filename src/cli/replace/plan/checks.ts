@@ -1,29 +1,29 @@
 /** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
-import { explain } from '../../membership/diagnose/advice/explain.ts';
-import { step } from '../../api/advice/step.ts';
-import { text } from '../../api/advice/text.ts';
-import { stores } from '../../api/stores.ts';
-import type { Store } from '../../api/stores.ts';
-import { labelOf, someOf } from '../../api/text.ts';
-import { hasShortCopy } from '../../membership/data/fuller-copies.ts';
-import { dataPolicyOf } from '../../membership/data/policies.ts';
-import type { StopRisk } from '../../membership/data/data-policy.ts';
-import type { CheckTable } from '../../membership/model/check.ts';
-import { isDesired } from '../../membership/model/observation.ts';
-import type { PodStorage } from '../../membership/model/storage.ts';
-import { setInRollout } from '../../membership/plan/disruption/budget/outdated-pods.ts';
-import { replacementHold } from '../../membership/plan/disruption/restart/replacement.ts';
-import { nonMemberPods } from '../../membership/plan/disruption/restart/request.ts';
-import { asRollout } from '../../membership/plan/disruption/restart/restart.ts';
-import { symptomOf } from '../../membership/plan/disruption/rollout/pod-health.ts';
-import type { RolloutContext } from '../../membership/plan/disruption/rollout/pod-health.ts';
-import { showsContact } from '../../membership/state/signs-of-life.ts';
-import { holdingsOf, unsupportedIn } from '../../membership/views/replicas.ts';
-import { quoteCondition } from '../io/conditions.ts';
-import { conditionOf } from '../report/report.ts';
+import { explain } from '../../../membership/diagnose/advice/explain.ts';
+import { step } from '../../../api/advice/step.ts';
+import { text } from '../../../api/advice/text.ts';
+import { stores } from '../../../api/stores.ts';
+import type { Store } from '../../../api/stores.ts';
+import { labelOf, someOf } from '../../../api/text.ts';
+import { hasShortCopy } from '../../../membership/data/fuller-copies.ts';
+import { dataPolicyOf } from '../../../membership/data/policies.ts';
+import type { StopRisk } from '../../../membership/data/data-policy.ts';
+import type { CheckTable } from '../../../membership/model/check.ts';
+import { isDesired } from '../../../membership/model/observation.ts';
+import type { PodStorage } from '../../../membership/model/storage.ts';
+import { setInRollout } from '../../../membership/plan/disruption/budget/outdated-pods.ts';
+import { replacementHold } from '../../../membership/plan/disruption/restart/replacement.ts';
+import { nonMemberPods } from '../../../membership/plan/disruption/restart/request.ts';
+import { asRollout } from '../../../membership/plan/disruption/restart/restart.ts';
+import { symptomOf } from '../../../membership/plan/disruption/rollout/pod-health.ts';
+import type { RolloutContext } from '../../../membership/plan/disruption/rollout/pod-health.ts';
+import { showsContact } from '../../../membership/state/signs-of-life.ts';
+import { holdingsOf, unsupportedIn } from '../../../membership/views/replicas.ts';
+import { quoteCondition } from '../../io/conditions.ts';
+import { conditionOf } from '../../report/report.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from '../read/subject.ts';
 
 export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> = [
   ['quorumVerified', quorumVerified],

@@ -1,9 +1,9 @@
-import type { StoreType } from '../../api/stores.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
+import type { StoreType } from '../../../api/stores.ts';
+import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import { etcdProcedure } from './etcd.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure, ProcedureOf } from './procedure.ts';
-import type { Subject } from './subject.ts';
+import type { Subject } from '../read/subject.ts';
 
 const unsealing = 'Unless the empty pod joins and unseals itself, the last lines say how to do that.';
 

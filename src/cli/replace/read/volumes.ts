@@ -1,11 +1,11 @@
-import { dataPathsOf, mountAt } from '../../controller/observe/data-location.ts';
-import { persistentVolumeClaims, persistentVolumes, statefulSets } from '../../kube/resource.ts';
-import { pvcsOf } from '../../membership/views/volumes.ts';
-import { configuredDataDirectory } from '../discover/data-directory.ts';
-import type { Workload } from '../discover/workloads.ts';
-import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
-import type { Api } from '../kube/api.ts';
-import type { Pod } from '../kube/snapshot.ts';
+import { dataPathsOf, mountAt } from '../../../controller/observe/data-location.ts';
+import { persistentVolumeClaims, persistentVolumes, statefulSets } from '../../../kube/resource.ts';
+import { pvcsOf } from '../../../membership/views/volumes.ts';
+import { configuredDataDirectory } from '../../discover/data-directory.ts';
+import type { Workload } from '../../discover/workloads.ts';
+import { at, Forbidden, listAt, textAt } from '../../kube/api.ts';
+import type { Api } from '../../kube/api.ts';
+import type { Pod } from '../../kube/snapshot.ts';
 
 export interface Volumes {
   /** The existing PVCs with the store's data. None for a pod that keeps it on an `emptyDir`. */

@@ -1,15 +1,15 @@
-import type { Message } from '../../api/advice/message.ts';
-import { evidence, text } from '../../api/advice/text.ts';
-import { labelOf } from '../../api/text.ts';
-import { pods } from '../../kube/resource.ts';
-import { labelIn } from '../../membership/model/identity.ts';
-import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
-import { Refusal } from '../io/outcome.ts';
-import type { Api } from '../kube/api.ts';
-import { deleteGuarded } from '../restart/guarded-deletion.ts';
-import { maxAge } from '../restart/pace.ts';
-import type { Poll, Store } from '../restart/store.ts';
-import { setHold } from './hold.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { evidence, text } from '../../../api/advice/text.ts';
+import { labelOf } from '../../../api/text.ts';
+import { pods } from '../../../kube/resource.ts';
+import { labelIn } from '../../../membership/model/identity.ts';
+import type { AdminNode, StoreDriver } from '../../../stores/common/driver.ts';
+import { Refusal } from '../../io/outcome.ts';
+import type { Api } from '../../kube/api.ts';
+import { deleteGuarded } from '../../restart/guarded-deletion.ts';
+import { maxAge } from '../../restart/pace.ts';
+import type { Poll, Store } from '../../restart/store.ts';
+import { setHold } from '../hold.ts';
 import { retainVolume } from './kept-volumes.ts';
 import type { Action } from './steps.ts';
 

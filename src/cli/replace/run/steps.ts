@@ -1,14 +1,14 @@
 /** The next step of a replacement follows from fresh reads and its record alone, so any run can continue any other. */
 import { isDeepStrictEqual } from 'node:util';
 
-import type { Message } from '../../api/advice/message.ts';
-import { successorsOf } from '../../membership/assess/successors.ts';
-import type { Member } from '../../membership/model/evidence.ts';
-import { nonMemberPods } from '../../membership/plan/disruption/restart/request.ts';
-import type { Plan } from './plan.ts';
-import type { ReplacementRecord } from './record.ts';
-import type { Subject } from './subject.ts';
-import type { DataPvc, KeptVolume } from './volumes.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { successorsOf } from '../../../membership/assess/successors.ts';
+import type { Member } from '../../../membership/model/evidence.ts';
+import { nonMemberPods } from '../../../membership/plan/disruption/restart/request.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { ReplacementRecord } from '../record.ts';
+import type { Subject } from '../read/subject.ts';
+import type { DataPvc, KeptVolume } from '../read/volumes.ts';
 
 /** One write to Kubernetes or to the store. */
 export type Action =
