@@ -657,7 +657,7 @@ spec:
                         etcd only. What to do with the old member of a desired pod that has lost its volume. Keep (default) leaves
                         the member and reports what to do in the status. Remove removes it so that the pod can rejoin,
                         after verifying that the PersistentVolumes it last ran on no longer exist. Remove requires
-                        additional RBAC permissions (docs/guides/lost-disks.md).
+                        additional RBAC permissions (docs/guides/replace-member.md).
                       type: string
                       enum:
                         - Keep

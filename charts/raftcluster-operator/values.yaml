@@ -57,7 +57,7 @@ rbac:
   # -- Allow the operator to scale StatefulSets. Required for `spec.replicas` (docs/guides/scaling.md).
   scaleStatefulSets: false
   # -- Allow the operator to read PVCs and PersistentVolumes cluster-wide. Required for `spec.removal.lostDisks: Remove`
-  # (docs/guides/lost-disks.md).
+  # (docs/guides/replace-member.md).
   readVolumes: false
 
 scaleDownGuard:

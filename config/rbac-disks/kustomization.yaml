@@ -1,4 +1,4 @@
-# Required for `spec.removal.lostDisks: Remove` (docs/guides/lost-disks.md). Grants read-only access to PVCs and
+# Required for `spec.removal.lostDisks: Remove` (docs/guides/replace-member.md). Grants read-only access to PVCs and
 # PersistentVolumes in the whole cluster. In an overlay:
 #
 #   resources: [../config/default]

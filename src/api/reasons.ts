@@ -270,7 +270,7 @@ const texts = {
     meaning:
       'Fewer pods were requested, and a pod cannot join again after its member is removed, or the pod template does not show that it can.',
     remedy:
-      'Scale back up before the removal, or change the pod template before you next scale up (docs/guides/old-data.md).',
+      'Scale back up before the removal, or change the pod template before you next scale up (docs/guides/replace-member.md).',
   },
   SizeOwnedElsewhere: {
     meaning:

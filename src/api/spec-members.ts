@@ -94,7 +94,7 @@ export const removal = z
           'etcd only. What to do with the old member of a desired pod that has lost its volume. Keep (default) ' +
           'leaves the member and reports what to do in the status. Remove removes it so that the pod can rejoin, ' +
           'after verifying that the PersistentVolumes it last ran on no longer exist. Remove requires additional ' +
-          'RBAC permissions (docs/guides/lost-disks.md).',
+          'RBAC permissions (docs/guides/replace-member.md).',
       }),
     acceptDataLoss: asSet(z.array(z.string().min(1).max(limits.departure)).max(limits.members))
       .optional()

@@ -250,7 +250,7 @@ describe('a preStop hook that removes its member', () => {
     for (const _ of ['first', 'second']) {
       const { verdict, err } = await cluster.restart({ yes: true, allowPrestopHook: true, timeout: 1 });
       expect([verdict, cluster.changes]).toEqual(['findings', ['evict db-1']]);
-      expect(err).toMatch(/Pod db-1 is no longer a member.*docs\/guides\/old-data\.md/);
+      expect(err).toMatch(/Pod db-1 is no longer a member.*docs\/guides\/replace-member\.md/);
       expect(err).not.toMatch(/Run the same command again|revert the template/);
     }
   });

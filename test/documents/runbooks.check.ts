@@ -58,9 +58,7 @@ try {
   // That runbook restarts a pod, and the status shows it as live a moment after the plugin does.
   await kubectl('wait', '-n', NAMESPACE, 'raft/etcd', '--for=jsonpath={.status.liveVoters}=3', '--timeout=90s');
   for (const page of [...OBSERVING, ...CHANGING]) await reader.follow(page);
-  // The steps between these two sections need a lost disk, so an end-to-end scenario follows them.
-  for (const section of ['Member may have lost its disk', 'Without the plugin'])
-    await reader.follow('docs/runbooks/lost-disk.md', section);
+  await reader.follow('docs/runbooks/lost-disk.md');
   await operator.rolledOut();
   await followDisruptionGuard(reader);
 

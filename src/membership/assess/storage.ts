@@ -75,7 +75,7 @@ function knownDisk(id: string, { cluster }: Facts): RememberedDisk | undefined {
   return cluster.status.disks?.find(({ member }) => member === id);
 }
 
-export const oldDataGuide = 'docs/guides/old-data.md';
+export const oldDataGuide = 'docs/guides/replace-member.md';
 
 /** The PVCs of removed members whose pods are desired again, or are created next. Empty in a steady state. */
 export function pvcsOfInterest(

@@ -15,7 +15,7 @@ export async function bindAgain(scene: Scene, { store, raft }: Healthy): Promise
   await replaceVolumes(scene, 'arc-1');
   const isKept = new RegExp(`PersistentVolume ${volume}, which holds its data, may still exist`);
   await raft.verdictIs('arc-1', 'Keep', 'MayHaveLostDisk', isKept);
-  await user.followPage('docs/guides/lost-disks.md', 'Rebind a retained volume', {
+  await user.followPage('docs/guides/replace-member.md', 'Rebind a retained volume', {
     'local-7': volume,
     'etcd-1': 'arc-1',
   });

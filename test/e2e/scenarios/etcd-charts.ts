@@ -95,9 +95,9 @@ export const preUpgradeJob = scenario(
         ['arc-1', 2],
         ['arc-2', 3],
       ] as const) {
-        await raft.absenteeIs(pod, 'CrashLooping', /docs\/guides\/old-data\.md/);
+        await raft.absenteeIs(pod, 'CrashLooping', /docs\/guides\/replace-member\.md/);
         const volume = await volumeOf(scene, pod);
-        await user.followPage('docs/guides/old-data.md', 'Replace a PVC that the status does not name', {
+        await user.followPage('docs/guides/replace-member.md', 'Replace a PVC that the status does not name', {
           'etcd-1': pod,
         });
         await raft.becomes(`${voters} live voters`, ({ liveVoters }) => liveVoters === voters);

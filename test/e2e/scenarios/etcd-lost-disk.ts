@@ -9,7 +9,7 @@ import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 
-const page = 'docs/runbooks/lost-disk.md';
+const page = 'docs/guides/replace-member.md';
 
 /** Writes data, then deletes the PVC of the follower `arc-1`. */
 async function loseVolume(scene: Scene, { store, raft }: Pick<Healthy, 'store' | 'raft'>): Promise<EtcdUser> {

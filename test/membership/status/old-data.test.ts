@@ -104,7 +104,7 @@ describe('of two pods', () => {
 
 describe('a PVC is not named', () => {
   const newer =
-    'Joining: Its PVC is newer than the removal of its old member. Do not delete it without a backup (docs/guides/old-data.md).';
+    'Joining: Its PVC is newer than the removal of its old member. Do not delete it without a backup (docs/guides/replace-member.md).';
 
   test('if it is newer than the removal, or gone', () => {
     const world = withNewerPvc(scaledBackUp());
