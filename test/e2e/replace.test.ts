@@ -4,10 +4,12 @@
  */
 import { afterAll, beforeAll, test } from '@jest/globals';
 
+import { bitnamiImages } from './bitnami/release.ts';
 import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
 import { Scene } from './harness/scene.ts';
 import { isSelected } from './harness/store-versions.ts';
 import { Suite } from './harness/suite.ts';
+import { bitnamiCases } from './replace/bitnami.ts';
 import * as emulated from './replace/emulated.ts';
 import * as etcd from './replace/etcd.ts';
 import { natsShortCopy } from './replace/nats-copies.ts';
@@ -41,13 +43,14 @@ const cases = [
   ['rqlite', 'the leader moves to another storage class', emulated.rqliteLeaderMoves],
   ['openbao', 'the active node', emulated.openBaoLeader],
   ['openbao', 'a pod that is stuck Terminating', emulated.openBaoOnDeadNode],
+  ...bitnamiCases,
 ] as const;
 
 let suite: Suite;
 const limiter = new ConcurrencyLimiter();
 
 beforeAll(async () => {
-  suite = await Suite.start();
+  suite = await Suite.start(bitnamiImages);
 }, timeout);
 afterAll(async () => suite.stop());
 

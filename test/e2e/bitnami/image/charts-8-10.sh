@@ -1,0 +1,10 @@
+#!/bin/sh
+# An empty pod waits until it can add its member.
+. "$(dirname "$0")/cluster.sh"
+if ! is_empty; then
+  resume
+elif [ "$ETCD_INITIAL_CLUSTER_STATE" != new ]; then
+  keep_adding
+fi
+store_id_in_background
+serve

@@ -1,0 +1,234 @@
+/** Pods of Bitnami's etcd charts that cannot rejoin, from the first screen to a client's write. The user runs only what is printed. */
+import { expect } from '@jest/globals';
+
+import { kubeconfig } from '../../testbed/kubeconfig.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
+import { BitnamiRelease } from '../bitnami/release.ts';
+import type { Installation } from '../bitnami/release.ts';
+import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
+import { ids } from '../harness/scene.ts';
+import type { Scene } from '../harness/scene.ts';
+import { shell, userEnvironment } from '../plugin/shell.ts';
+import type { Variables } from '../plugin/shell.ts';
+import { pluginOf } from '../restart/admin.ts';
+
+interface Case extends Installation {
+  /** Default: the plugin alone. */
+  readonly operator?: 'observing' | 'with every guard';
+  readonly fail: (release: BitnamiRelease) => Promise<void>;
+  readonly repair: (user: User) => Promise<void>;
+}
+
+const cases: Readonly<Record<string, Case>> = {
+  'chart 10 as installed, a member that its hook removed': {
+    chart: 10,
+    fail: async (release) => release.loseReceipt('arc-1'),
+    repair: async (user) => user.replacesAfterUpgrade('arc-1'),
+  },
+  'chart 9, a deleted PVC and a script that waits': {
+    chart: 9,
+    isUpgraded: true,
+    fail: async (release) => release.deletePvc('arc-1'),
+    repair: async (user) => user.replaces('arc-1'),
+  },
+  'chart 7, a deleted PVC, with a RaftCluster': {
+    chart: 7,
+    isUpgraded: true,
+    operator: 'observing',
+    fail: async (release) => release.deletePvc('arc-0'),
+    repair: async (user) => user.replaces('arc-0'),
+  },
+  'chart 8 of Milvus as installed, a corrupt database, with every guard': {
+    chart: 8,
+    isMilvus: true,
+    operator: 'with every guard',
+    fail: async (release) => release.corrupt('arc-1'),
+    repair: async (user) => user.replacesAfterUpgrade('arc-1'),
+  },
+  'chart 12, a corrupt database': {
+    chart: 12,
+    fail: async (release) => release.corrupt('arc-2'),
+    repair: async (user) => user.replaces('arc-2'),
+  },
+  'chart 10, a member that was added by hand': {
+    chart: 10,
+    isUpgraded: true,
+    fail: async (release) => release.addMemberByHand('arc-2'),
+    repair: async (user) => user.replaces('arc-2'),
+  },
+  'chart 10, a live leader whose hook removes its member': {
+    chart: 10,
+    isUpgraded: true,
+    fail: async ({ store }) => store.leadBy('arc-0'),
+    repair: async (user) => user.runsReplace('kubectl raft replace sts/arc --pod=arc-0'),
+  },
+  'chart 6, scaled to zero and back': {
+    chart: 6,
+    isUpgraded: true,
+    fail: async (release) => release.scaleToZeroAndBack(),
+    repair: async (user) => {
+      await user.replaces('arc-1');
+      await user.replaces('arc-2');
+    },
+  },
+  'chart 10, scaled to zero and back, with a RaftCluster': {
+    chart: 10,
+    isUpgraded: true,
+    operator: 'observing',
+    fail: async (release) => release.scaleToZeroAndBack(),
+    repair: async (user) => {
+      const [down, up] = await user.reads(
+        /(kubectl scale [^`\n]*--replicas=2)[^]*?(kubectl scale [^`\n]*--replicas=3)/,
+      );
+      await user.runs(down);
+      await user.replaces('arc-1');
+      await user.runs(up);
+      await user.replaces('arc-2');
+    },
+  },
+  'a command that hides the script, and a member that is already removed': {
+    chart: 6,
+    isUpgraded: true,
+    command: ['/scripts/charts-6-7.sh'],
+    fail: async (release) => release.loseReceipt('arc-1'),
+    repair: async (user) => {
+      const [command] = await user.reads(replacementOf('arc-1'));
+      const [confirmed] = await user.isRefused(command, /Confirm that[^]*(kubectl raft replace [^`\n]*--script-joins)/);
+      await user.runsReplace(confirmed);
+    },
+  },
+};
+
+export const bitnamiCases = Object.entries(cases).map(
+  ([name, each]) => ['etcd', `Bitnami, ${name}`, async (scene: Scene) => run(scene, name, each)] as const,
+);
+
+async function run(scene: Scene, name: string, { operator, fail, repair, ...installation }: Case): Promise<void> {
+  scene.skipTimings();
+  const release = await BitnamiRelease.install(scene, installation);
+  const { store } = release;
+  if (operator) await manage(scene, release, operator);
+  const user = await User.of(scene, release);
+  const writes = new AcknowledgedWrites(scene, store);
+  await writes.reach(100);
+  await fail(release);
+  await writes.more(20);
+
+  const longestPause = writes.measurePause(scene);
+  await repair(user);
+  await store.everyNodeLists(ids(3));
+  await user.seesHealth();
+  await writes.more(20);
+  const pause = await longestPause();
+  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  console.log([`${name}: longest write pause ${(pause / 1000).toFixed(1)} s`, ...user.commands].join('\n  '));
+}
+
+async function manage(scene: Scene, { store }: BitnamiRelease, how: Case['operator']): Promise<void> {
+  const isGuarded = how === 'with every guard';
+  await (isGuarded ? installDisruptionGuard(scene) : scene.suite.crds());
+  await scene.operator();
+  const raft = await scene.raftCluster(isGuarded ? everyGuard : { removal: { mode: 'Observe' } });
+  await raft.settledAs({ voters: ids(3) }, store);
+  if (isGuarded) await expectEveryGuard(scene, raft, 'arc-0');
+  scene.removesByHand(...ids(3));
+}
+
+function replacementOf(pod: string): RegExp {
+  return new RegExp(`(kubectl raft replace [^\`\\n]*--pod=${pod})`);
+}
+
+const status = 'kubectl raft status sts/arc';
+const waitOptions = { timeout: 90_000, interval: 4000 };
+
+/** An administrator who starts from the first screen. */
+class User {
+  /** What they ran, without repeats. */
+  readonly commands: string[] = [];
+  readonly #release: BitnamiRelease;
+  readonly #env: Variables;
+
+  private constructor(release: BitnamiRelease, env: Variables) {
+    this.#release = release;
+    this.#env = env;
+  }
+
+  static async of(scene: Scene, release: BitnamiRelease): Promise<User> {
+    const { bed } = scene.suite;
+    const config = kubeconfig(bed.controlPlane.access, scene.namespace);
+    const KUBECONFIG = bed.run.file(`user-of-${scene.namespace}.kubeconfig`, config);
+    return new User(release, { ...userEnvironment(bed, await pluginOf(scene)), KUBECONFIG });
+  }
+
+  async replaces(pod: string): Promise<void> {
+    const [command] = await this.reads(replacementOf(pod));
+    await this.runsReplace(command);
+  }
+
+  /** The refusal names the chart values. They restart no live voter. */
+  async replacesAfterUpgrade(pod: string): Promise<void> {
+    const { store } = this.#release;
+    const [command] = await this.reads(replacementOf(pod));
+    const [named = ''] = await this.isRefused(command, /second cluster\. First set (.*) in the Helm values/);
+    const values = [...named.matchAll(/`([\w.]+)=(\w+)`/g)].map(([, key = '', value = '']) => [key, value] as const);
+    const others = ids(3).filter((each) => each !== pod);
+    const before = store.uidsOf(others);
+    this.commands.push(`helm upgrade --reuse-values --set ${values.map((pair) => pair.join('=')).join()}`);
+    await this.#release.upgrade(Object.fromEntries(values));
+    await this.#untilPlanned(`${command} --dry-run`);
+    expect(store.uidsOf(others)).toEqual(before);
+    await this.runsReplace(command);
+  }
+
+  /** The groups of `pattern`, once the first screen has it. */
+  async reads(pattern: RegExp): Promise<readonly string[]> {
+    return this.#until(status, 1, pattern);
+  }
+
+  async isRefused(command: string | undefined, pattern: RegExp): Promise<readonly string[]> {
+    return this.#until(`${command} --yes`, undefined, pattern);
+  }
+
+  async runs(command = 'false'): Promise<void> {
+    expect(await this.#run(command)).toMatchObject({ code: 0 });
+  }
+
+  /** Expects that the first run with a plan finishes, and keeps the old volume. */
+  async runsReplace(command: string | undefined): Promise<void> {
+    const result = await this.#untilPlanned(`${command} --yes --timeout=2m`);
+    expect(result).toEqual({ code: 0, output: expect.stringContaining('Done.') });
+    await this.#release.expectKept(String(/old data is on PersistentVolume (\S+)\./.exec(result.output)?.[1]));
+  }
+
+  async seesHealth(): Promise<void> {
+    await this.#until(status, 0, /Healthy/);
+  }
+
+  /** On a busy machine, an election can make the command refuse before it has changed anything. */
+  async #untilPlanned(command: string) {
+    return waitUntil(`a plan from \`${command}\``, waitOptions, async () => {
+      const result = await this.#run(command);
+      if (result.output.includes('Plan for pod')) return result;
+      throw new Error(result.output);
+    });
+  }
+
+  /** Without `expected`, any failure will do. */
+  async #until(command: string, expected: number | undefined, pattern: RegExp): Promise<readonly string[]> {
+    return waitUntil(`${pattern} from \`${command}\``, waitOptions, async () => {
+      const { code, output } = await this.#run(command);
+      const found = (expected === undefined ? code !== 0 : code === expected) && pattern.exec(output);
+      if (found) return found.slice(1);
+      throw new Error(`exit status ${code}:\n${output}`);
+    });
+  }
+
+  async #run(command: string) {
+    const { code, stdout, stderr } = await shell(command, this.#env, 280_000);
+    if (this.commands.at(-1) !== command) this.commands.push(command);
+    if (process.env['SHOW'])
+      process.stderr.write(`\n${this.#release.store.pod('')}$ ${command}\n${stdout}${stderr}[${code}]\n`);
+    return { code, output: stdout + stderr };
+  }
+}
