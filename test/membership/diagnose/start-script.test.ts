@@ -53,7 +53,7 @@ describe('with one voter, and two pods whose members were removed', () => {
   const oneLeft = (set: Partial<SetFacts>) => without(threeVoters(set), 'etcd-1', 'etcd-2');
 
   test('a script that needs one peer leads to the replacement', () => {
-    expect(stepsOf(oneLeft({ startup: { kind: 'addsItself' } }), 'etcd-1')?.[0]).toBe('PreviewReplacement');
+    expect(stepsOf(oneLeft({ startup: { kind: 'addsItself' } }), 'etcd-1')?.[0]).toBe('ReplaceMember');
   });
 
   test('a script that waits for half of the pods leads to two replicas first, and a replacement is refused', () => {
@@ -63,15 +63,15 @@ describe('with one voter, and two pods whose members were removed', () => {
       'The start script adds a member only while half of the 3 pods are healthy, and 1 is. To let one pod join at a time, ' +
       `run \`${scale}=2\`. Once all 2 pods are live voters, run \`${scale}=3\`.`;
     expect(absentee(world, 'etcd-1')).toContain(advice);
-    expect(stepsOf(world, 'etcd-1')).not.toContain('PreviewReplacement');
+    expect(stepsOf(world, 'etcd-1')).not.toContain('ReplaceMember');
     const assessed = assess(world.context());
     const set = assessed.context.facts.sets.get('etcd') as SetFacts;
     expect(render(explain(templateProblem(set, 1, assessed.context) ?? '', assessed))).toBe(advice);
   });
 
   test('with two replicas, or two live voters, it leads to the replacement too', () => {
-    expect(stepsOf(oneLeft({ startup: waits }).scale('etcd', 2), 'etcd-1')?.[0]).toBe('PreviewReplacement');
-    expect(stepsOf(without(threeVoters({ startup: waits }), 'etcd-2'), 'etcd-2')?.[0]).toBe('PreviewReplacement');
+    expect(stepsOf(oneLeft({ startup: waits }).scale('etcd', 2), 'etcd-1')?.[0]).toBe('ReplaceMember');
+    expect(stepsOf(without(threeVoters({ startup: waits }), 'etcd-2'), 'etcd-2')?.[0]).toBe('ReplaceMember');
   });
 
   test.each([
@@ -114,7 +114,7 @@ describe('a member whose pod runs, but not its server', () => {
 
   test('leads there too if a script has added it and then crash-loops', () => {
     const crashing = (set: Partial<SetFacts>) => neverRan(waiting(set)).pod('etcd-2', { crashLooping: true });
-    expect(stepsOf(crashing({ startup: waits }), 'etcd-2')?.[0]).toBe('PreviewReplacement');
-    expect(stepsOf(crashing({ startup: { kind: 'joinsFixedPeers' } }), 'etcd-2')).not.toContain('PreviewReplacement');
+    expect(stepsOf(crashing({ startup: waits }), 'etcd-2')?.[0]).toBe('ReplaceMember');
+    expect(stepsOf(crashing({ startup: { kind: 'joinsFixedPeers' } }), 'etcd-2')).not.toContain('ReplaceMember');
   });
 });
