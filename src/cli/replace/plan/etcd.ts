@@ -20,12 +20,14 @@ import type { Subject } from '../read/subject.ts';
 
 export function etcdProcedure(subject: Subject): Procedure | Objection {
   const { pod, members, workload, cluster, record, request, isLive } = subject;
-  // A member that was added and never started is the pod's next one.
-  const removal = members.find(({ neverRan }) => neverRan !== true)?.id;
+  const hasFixedPeers = workload.set.startup?.kind === 'joinsFixedPeers';
+  // A member that was added and never started is the pod's next one. But a start script adds its own voter, and Bitnami's
+  // cannot while another has the pod's peer URL.
+  const isNext = ({ neverRan, suffrage }: Member) => neverRan === true && (hasFixedPeers || suffrage !== 'Voter');
+  const removal = members.find((member) => !isNext(member))?.id;
   const old = removal ?? record?.member;
   const objection = startupObjection(subject) ?? alarmObjection(old, subject);
   if (objection) return objection;
-  const hasFixedPeers = workload.set.startup?.kind === 'joinsFixedPeers';
   const blocker = blockingVoter(cluster, request);
   // A live member would be removed for nothing.
   if (blocker !== undefined && (hasFixedPeers || isLive)) return unsafe(blocker);
