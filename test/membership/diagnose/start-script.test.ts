@@ -60,8 +60,8 @@ describe('with one voter, and two pods whose members were removed', () => {
     const world = oneLeft({ startup: waits });
     const scale = 'kubectl scale statefulset/etcd -n db --replicas';
     const advice =
-      'The start script adds a member only while half of the 3 pods are healthy, and 1 is. To let one pod join at a time, ' +
-      `run \`${scale}=2\`. Once all 2 pods are live voters, run \`${scale}=3\`.`;
+      'The start script adds a member only while half of the 3 pods are healthy, and the cluster has 1 live member. ' +
+      `To let one pod join at a time, run \`${scale}=2\`. Once all 2 pods are live voters, run \`${scale}=3\`.`;
     expect(absentee(world, 'etcd-1')).toContain(advice);
     expect(stepsOf(world, 'etcd-1')).not.toContain('ReplaceMember');
     const assessed = assess(world.context());

@@ -2,6 +2,7 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
+import { counted } from '../../../api/text.ts';
 import { isStarting } from '../../assess/non-members.ts';
 import { waitsForPeers } from '../../assess/rejoining.ts';
 import { podName } from '../../model/observation.ts';
@@ -40,7 +41,7 @@ export function inChart(values: readonly string[]): string {
 }
 
 export function fewerPodsAdvice({ set, live, fewerReplicas }: TooFewLivePods, context: Context): Message {
-  const state = `The start script adds a member only while half of the ${set.replicas} pods are healthy, and ${live} ${live === 1 ? 'is' : 'are'}.`;
+  const state = `The start script adds a member only while half of the ${set.replicas} pods are healthy, and the cluster has ${counted(live, 'live member')}.`;
   if (fewerReplicas === undefined) {
     const lead = 'Restore the other pods from a live member (docs/runbooks/recover-etcd.md)';
     return sentences(state, step({ kind: 'RecoverData', namespace: context.settings.namespace }, { lead }));
