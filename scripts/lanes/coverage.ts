@@ -11,7 +11,6 @@ const notTests = [
   'test/cluster/main.ts',
   'test/demo/quickstart.ts',
   'test/demo/picture/{main,tour}.ts',
-  'test/e2e/replace/bao.ts',
   'test/kube/models.types.ts',
   'test/page/picture.ts',
   'test/simulation/*/{replay,worker}.ts',

@@ -1,17 +1,19 @@
 /**
- * Runs the commands of `kubectl raft status --replace` under every guard, while a client writes. SHOW=1 prints them.
- * NATS=2.15 and VAULT=2.0.1 add those stores. `kubectl exec` needs Kubernetes 1.36 on the test bed.
+ * Runs `kubectl raft replace` under every guard, while a client writes. SHOW=1 prints the commands, their output and the
+ * longest write pause. NATS=2.15 and VAULT=2.0.1 add those stores, and ETCD=3.5 selects a version.
  */
 import { afterAll, beforeAll, test } from '@jest/globals';
 
 import { bitnamiImages } from './bitnami/release.ts';
 import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
+import { show } from './harness/replace-member.ts';
 import { Scene } from './harness/scene.ts';
 import { isSelected } from './harness/store-versions.ts';
 import { Suite } from './harness/suite.ts';
 import { bitnamiCases } from './replace/bitnami.ts';
 import * as emulated from './replace/emulated.ts';
 import * as etcd from './replace/etcd.ts';
+import * as interruptions from './replace/interruptions.ts';
 import { natsShortCopy } from './replace/nats-copies.ts';
 import * as nats from './replace/nats.ts';
 import * as vault from './replace/vault.ts';
@@ -24,8 +26,16 @@ const cases = [
   ['etcd', 'every pod moves to another storage class', etcd.everyPodMoves],
   ['etcd', 'a fixed peer list, and a pod that is stuck Terminating', etcd.fixedPeersOnDeadNode],
   ['etcd', 'a fixed peer list, and an operator that adds members', etcd.fixedPeersWithOperator],
-  ['etcd', 'a script that repairs itself, and an interruption', etcd.selfRepairingLeader],
+  ['etcd', 'a script that repairs itself', etcd.selfRepairingLeader],
   ['etcd', 'two of five, one of them Pending', etcd.twoOfFive],
+  ['etcd', 'two of five under OrderedReady', etcd.twoOfFiveInOrder],
+  ['etcd', 'the commands for a script, which run only once', etcd.scripted],
+  ['etcd', 'no RaftCluster and no operator', etcd.withoutOperator],
+  ['etcd', 'refused beside a restart', etcd.besideRestart],
+  ['etcd', 'killed after every step', interruptions.killedAfterEveryStep],
+  ['etcd', 'killed, and the next run waits for the Lease', interruptions.leaseExpires],
+  ['etcd', 'a second voter fails before the removal', interruptions.voterFailsEarly],
+  ['etcd', 'a second voter fails after the removal', interruptions.voterFailsLate],
   ['etcd', 'a CORRUPT alarm under OrderedReady', etcd.corruptAlarm],
   ['etcd', 'a script that the pod template does not show', etcd.unknownScript],
   ['etcd', 'TLS, a password and a PVC that is being deleted', etcd.securedWithDeletedPvc],
@@ -36,6 +46,7 @@ const cases = [
   ['vault', 'a damaged first pod', vault.vaultDamagedFirstPod],
   ['vault', 'the active node moves to another storage class', vault.vaultLeaderMoves],
   ['vault', 'a pod that is stuck Terminating', vault.vaultOnDeadNode],
+  ['vault', 'a pod that stays sealed', vault.vaultStaysSealed],
   ['arc', 'a damaged first writer', emulated.arcFirstWriter],
   ['arc', 'the leader moves to another storage class', emulated.arcLeader],
   ['arc', 'a reader', emulated.arcReader],
@@ -58,5 +69,11 @@ for (const [index, [store, name, run]] of cases.entries()) {
   if (!isSelected(store)) continue;
   const title = `replace on ${store}: ${name}`;
   const scenario = { title, store, run, generation: store === 'arc' ? 'B' : 'A', skipsSnapshots: true } as const;
-  test.concurrent(title, async () => limiter.take(async () => Scene.run(suite, `replace-${index}`, scenario)), timeout);
+  const namespace = `replace-${index}`;
+  const start = async () => {
+    show(namespace, title);
+    await Scene.run(suite, namespace, scenario);
+    show(namespace, 'Passed.');
+  };
+  test.concurrent(title, async () => limiter.take(start), timeout);
 }

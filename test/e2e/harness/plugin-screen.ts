@@ -1,6 +1,5 @@
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
-import { userEnvironment } from '../plugin/shell.ts';
-import { runShell } from './replace-member.ts';
+import { shell, userEnvironment } from '../plugin/shell.ts';
 import type { Scene } from './scene.ts';
 
 /** Installs the plugin. The result returns what `kubectl raft status TARGET` prints in the scene's namespace. */
@@ -8,5 +7,5 @@ export async function statusScreens({ suite, namespace }: Scene): Promise<(targe
   const { bed } = suite;
   const folder = await installPlugin(bed.run.folder('plugin', namespace));
   const env = { ...userEnvironment(bed, folder), KUBECONFIG: bed.adminKubeconfig };
-  return async (target) => (await runShell(`kubectl raft status ${target} -n ${namespace}`, env)).stdout;
+  return async (target) => (await shell(`kubectl raft status ${target} -n ${namespace}`, env)).stdout;
 }

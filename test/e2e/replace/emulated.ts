@@ -1,11 +1,10 @@
 /** The emulators of Arc, rqlite and OpenBao. Their data is a list of records in the Raft log. */
 import { expect } from '@jest/globals';
-import { writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 
 import { ARCD_PORTS } from '../../testbed/emulated-cluster.ts';
 import { requestJson } from '../../testbed/request-json.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { measurePause } from '../harness/measure-pause.ts';
 import { repeated } from '../harness/repeated.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
@@ -21,14 +20,16 @@ async function replaceUnderWrites(site: Site, pod: string, fault: () => Promise<
     );
   const acknowledged: string[] = [];
   let tries = 0;
-  const stop = repeated(scene, async () => {
+  const write = async () => {
     const record = `record-${tries++}`;
     await onLeader('PUT', `/records/${record}`);
     acknowledged.push(record);
-  });
+  };
+  const stop = repeated(scene, write);
+  site.measuresWith(() => measurePause(scene, write));
   await waitUntil('20 records', waitOptions, () => acknowledged.length >= 20);
   await fault();
-  await site.replace(pod, `${await site.previewOf(pod)}${flags}`);
+  await site.replace(pod, `${await site.commandFor(pod)}${flags}`);
   await site.expectWhole(pod);
   await stop();
   await store.leadBy(pod);
@@ -69,27 +70,11 @@ export async function rqliteLeaderMoves(scene: Scene): Promise<void> {
 }
 
 export async function openBaoLeader(scene: Scene): Promise<void> {
-  const site = await startOpenBao(scene, 'arc-0');
+  const site = await Site.start(scene);
   await replaceUnderWrites(site, 'arc-0', async () => site.store.leadBy('arc-0'));
 }
 
 export async function openBaoOnDeadNode(scene: Scene): Promise<void> {
-  const site = await startOpenBao(scene, 'arc-1');
+  const site = await Site.start(scene);
   await replaceUnderWrites(site, 'arc-1', async () => site.loseNode('arc-1', 'Terminating'));
-}
-
-/** The emulator has no CLI, so its pods get `bao.ts` under that name. */
-async function startOpenBao(scene: Scene, removed: string): Promise<Site> {
-  const folder = scene.suite.bed.run.folder('bao', scene.namespace);
-  const script = `#!/bin/sh\nexec '${process.execPath}' '${join(import.meta.dirname, 'bao.ts')}' "$@"\n`;
-  writeFileSync(join(folder, 'bao'), script, { mode: 0o755 });
-  const token = 'token of the administrator';
-  const variables = { PATH: [folder, process.env['PATH']].join(delimiter), EXPECTED_TOKEN: token };
-  scene.removesByHand(removed);
-  return Site.start(scene, {
-    options: {
-      edit: ({ env }) => void env.push(...Object.entries(variables).map(([name, value]) => ({ name, value }))),
-    },
-    env: { BAO_TOKEN: token },
-  });
 }

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import { blocksOf } from '../../documents/pages.ts';
+import type { Replacement } from '../../../src/cli/replace/preview.ts';
 import { certificate } from '../../ports/self-signed.ts';
 import type { Certificate } from '../../ports/self-signed.ts';
 import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
@@ -9,16 +9,23 @@ import type { EtcdAccess } from '../../testbed/etcd-node.ts';
 import { Guard, onDeleteStrategy } from '../disruption/guarded.ts';
 import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
 import { DeletionGuard } from '../harness/deletion-guard.ts';
-import { commandsOn, previewUntil, runShell } from '../harness/replace-member.ts';
+import { show } from '../harness/replace-member.ts';
+import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import { guide, Site } from './site.ts';
+import { expectNothingLeft, Site, startAdministrator } from './site.ts';
+import { Volumes } from './volumes.ts';
 
 /** Runs `steps` while a client writes, and then reads every acknowledged key from every member. */
-async function underWrites(site: Site, steps: () => Promise<void>, access: EtcdAccess = {}): Promise<void> {
+export async function underWrites(
+  site: Site,
+  steps: (writes: AcknowledgedWrites) => Promise<void>,
+  access: EtcdAccess = {},
+): Promise<void> {
   const members = site.store.running.length;
   const writes = new AcknowledgedWrites(site.scene, site.store, undefined, [access]);
+  site.measuresWith(() => writes.measurePause(site.scene));
   await writes.reach(100);
-  await steps();
+  await steps(writes);
   await writes.more(20);
   expect(await writes.end()).toMatchObject({ lost: [], members });
 }
@@ -29,29 +36,76 @@ export async function damagedFirstPod(scene: Scene): Promise<void> {
     await site.store.leadBy('arc-0');
     await site.damage('arc-0');
     await site.expectRefused('arc-1', /Pod arc-0 is not Ready\. Repair or replace that pod first\./);
-    const screen = await site.replace('arc-0');
+    await site.replace('arc-0', await site.advisedFor('arc-0'));
     await site.expectWhole('arc-0');
-    const again = await runShell(commandsOn(screen), site.env);
-    expect(again).toMatchObject({ code: 1, stdout: 'The state has changed. Run the preview again.\n' });
   });
 }
 
+/** A script joins the `commands` of the preview's JSON, and runs them without a terminal. */
+export async function scripted(scene: Scene): Promise<void> {
+  const site = await Site.start(scene);
+  const { admin } = site;
+  await underWrites(site, async () => {
+    await site.damage('arc-2');
+    const json = await admin.until('kubectl raft status arc --replace arc-2 -o json', 0);
+    const script = (JSON.parse(json) as { readonly replacement: Replacement }).replacement.commands.join(' && ');
+    await site.replacing(['arc-2'], async () => admin.until(script, 0));
+    await site.expectWhole('arc-2');
+    const pods = site.store.uidsOf(ids(3));
+    await admin.until(script, 1, /^The state has changed\. Run the preview again\.$/m);
+    expect(site.store.uidsOf(ids(3))).toEqual(pods);
+  });
+}
+
+export async function withoutOperator(scene: Scene): Promise<void> {
+  const volumes = new Volumes(scene);
+  const [store, admin] = await Promise.all([scene.store(3), startAdministrator(scene)]);
+  const writes = new AcknowledgedWrites(scene, store);
+  await writes.reach(100);
+  await volumes.damage('arc-1');
+  const command = await admin.advisedOn('kubectl raft status sts/arc', 'arc-1');
+  const old = await volumes.pvcOf('arc-1');
+  const longestPause = writes.measurePause(scene);
+  await volumes.expectKept(old, await admin.replace(command));
+  show(scene.namespace, `Longest write pause: ${Math.round(await longestPause())} ms`);
+  await admin.until('kubectl raft status sts/arc', 0, /Healthy/);
+  await store.everyNodeLists(ids(3));
+  await expectNothingLeft(scene);
+  await writes.more(20);
+  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+}
+
+/** Of the three old volumes, the user gets one back and deletes another. */
 export async function everyPodMoves(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
+  const { admin, volumes } = site;
   await underWrites(site, async () => {
     await site.changeStorageClass();
     await site.store.leadBy('arc-1');
+    const outputs: string[] = [];
     for (const pod of ['arc-1', 'arc-0', 'arc-2']) {
-      const screen = await site.replace(pod, `kubectl raft status sts/arc --replace ${pod}`);
-      expect(screen).toContain('gets the storage class fast');
+      outputs.push(await site.replace(pod, `kubectl raft replace sts/arc --pod=${pod}`));
+      expect(outputs.at(-1)).toContain('gets the storage class fast');
       expect(await site.storageClassOf(pod)).toBe('fast');
     }
     await site.expectWhole('arc-2');
+
+    const [claimed, deleted] = [backupIn(outputs[0]), backupIn(outputs[1])];
+    for (const command of [claimed.claim, deleted.remove]) expect(await admin.run(command)).toMatchObject({ code: 0 });
+    await volumes.becomesBound(claimed.pvc, claimed.volume);
+    await volumes.disappears(deleted.volume);
   });
 }
 
+function backupIn(output = '') {
+  const lastLines = /PersistentVolume (\S+)\. To get it back as PVC (\S+), run:\n(.+)\nTo delete it, run:\n(.+)/;
+  expect(output).toMatch(lastLines);
+  const [, volume = '', pvc = '', claim = '', remove = ''] = lastLines.exec(output) ?? [];
+  return { volume, pvc, claim, remove };
+}
+
 /** Follows the refusal of a template that would start a second cluster. */
-async function joinExisting(site: Site, pod: string): Promise<void> {
+export async function joinExisting(site: Site, pod: string): Promise<void> {
   await site.expectRefused(pod, /second cluster\. First set `--initial-cluster-state=existing`.*OnDelete/);
   const guard = new Guard(site.scene);
   await guard.patchSet(onDeleteStrategy);
@@ -63,7 +117,7 @@ export async function fixedPeersOnDeadNode(scene: Scene): Promise<void> {
   await underWrites(site, async () => {
     await joinExisting(site, 'arc-1');
     await site.loseNode('arc-1', 'Terminating');
-    expect(await site.replace('arc-1')).toMatch(/--force[^]*member promote/);
+    expect(await site.replace('arc-1')).toMatch(/Force-deleted pod[^]*Promoted learner/);
     await site.expectWhole('arc-1');
   });
 }
@@ -78,35 +132,61 @@ export async function fixedPeersWithOperator(scene: Scene): Promise<void> {
   await underWrites(site, async () => {
     await joinExisting(site, 'arc-2');
     await site.store.leadBy('arc-2');
-    expect(await site.replace('arc-2')).not.toContain('member add');
+    expect(await site.replace('arc-2')).not.toContain('Added a learner');
     await site.expectWhole('arc-2');
   });
 }
 
-/** The commands are interrupted while the pod is held, and a second preview continues them. */
 export async function selfRepairingLeader(scene: Scene): Promise<void> {
   const site = await Site.start(scene, { options: { etcd: { startup: 'readdsItself' } } });
   await underWrites(site, async () => {
     await site.store.leadBy('arc-0');
     await site.replace('arc-0');
     await site.expectWhole('arc-0');
-
-    const commands = commandsOn(await previewUntil(await site.previewOf('arc-1'), site.env, 0));
-    const untilStopped = commands.replace(/(--timeout=5m) &&.*/s, '$1');
-    expect(await runShell(untilStopped, site.env)).toMatchObject({ code: 0 });
-    await site.replace('arc-1');
-    await site.expectWhole('arc-1');
   });
 }
 
+/** The plan for one of them names the command for both. */
 export async function twoOfFive(scene: Scene): Promise<void> {
   const site = await Site.start(scene, { replicas: 5 });
   await underWrites(site, async () => {
     await site.loseNode('arc-1', 'Pending');
     await site.damage('arc-3');
-    expect(await site.replace('arc-1')).toMatch(/once arc-3 \(\w+\) is live or replaced too/);
-    await site.replace('arc-3');
+    const both = /replace them in turn with `([^`]+)`/;
+    const plan = await site.admin.until(`${await site.advisedFor('arc-1')} --dry-run`, 0, both);
+    await site.replacing(['arc-1', 'arc-3'], async () => site.admin.replace(String(both.exec(plan)?.[1])));
     await site.expectWhole('arc-3');
+  });
+}
+
+export async function twoOfFiveInOrder(scene: Scene): Promise<void> {
+  const site = await Site.start(scene, { replicas: 5, options: { podManagement: 'orderedReady' } });
+  await underWrites(site, async () => {
+    await site.damage('arc-1');
+    await site.damage('arc-3');
+    const command = 'kubectl raft replace arc --pod=arc-3,arc-1';
+    await site.replacing(['arc-1', 'arc-3'], async () => site.admin.replace(command));
+    await site.expectWhole('arc-3');
+  });
+}
+
+/** The restart waits for a pod that does not start, which could otherwise be replaced. */
+export async function besideRestart(scene: Scene): Promise<void> {
+  const site = await Site.start(scene);
+  const { admin, store, volumes } = site;
+  await underWrites(site, async () => {
+    const [command, { metadata }] = await Promise.all([site.commandFor('arc-2'), volumes.pvcOf('arc-2')]);
+    volumes.agent.hold(store.pod('arc-2'));
+    const restart = admin.until('kubectl raft restart sts/arc --pod=arc-2 --yes', 0);
+    const refusal = async () => {
+      await site.notLive('arc-2');
+      const running = expect.stringContaining('Another restart or replacement of StatefulSet arc is running');
+      expect(await admin.confirm(command)).toEqual({ code: 1, output: running });
+      volumes.agent.release(store.pod('arc-2'));
+    };
+    await Promise.all([restart, refusal()]);
+    await site.expectWhole('arc-2');
+    expect((await volumes.pvcOf('arc-2')).metadata.uid).toBe(metadata.uid);
   });
 }
 
@@ -118,12 +198,12 @@ export async function corruptAlarm(scene: Scene): Promise<void> {
     const memberID = members.find(({ name }) => name === 'arc-1')?.ID;
     await node.call('/v3/maintenance/alarm', { action: 'ACTIVATE', alarm: 'CORRUPT', memberID });
     await site.expectRefused('arc-2', /does not clear this alarm/);
-    await site.replace('arc-1');
+    await site.replace('arc-1', await site.advisedFor('arc-1'));
     await site.expectWhole('arc-1');
   });
 }
 
-/** The guide's own steps, for a pod template from which the plugin cannot tell how a pod starts. */
+/** The plugin cannot tell from this pod template how a pod starts. */
 export async function unknownScript(scene: Scene): Promise<void> {
   const site = await Site.start(scene, {
     options: {
@@ -136,15 +216,14 @@ export async function unknownScript(scene: Scene): Promise<void> {
   });
   await underWrites(site, async () => {
     await site.damage('arc-1');
-    await previewUntil(await site.previewOf('arc-1'), site.env, 2, /#unknown-start-scripts/);
-    const block = blocksOf(guide).find(({ section }) => section === 'Unknown start scripts');
-    const commands = String(block?.text).replaceAll(/\betcd\b/g, 'arc');
-    expect(await runShell(commands, site.env)).toMatchObject({ code: 0 });
+    const confirmed = /Confirm that .*Then run `([^`]+ --script-joins)`/;
+    const refusal = await site.admin.until(`${await site.advisedFor('arc-1')} --yes`, 2, confirmed);
+    await site.replace('arc-1', String(confirmed.exec(refusal)?.[1]));
     await site.expectWhole('arc-1');
   });
 }
 
-/** The pod's PVC is Terminating already, and etcdctl needs certificates and a password. */
+/** The pod's PVC is Terminating already, and etcd needs certificates and a password. */
 export async function securedWithDeletedPvc(scene: Scene): Promise<void> {
   const { suite, namespace } = scene;
   const [domain, password] = [`arc.${namespace}.svc.cluster.local`, 'correct horse: $battery'];
@@ -191,9 +270,9 @@ export async function securedWithDeletedPvc(scene: Scene): Promise<void> {
     '{"spec":{"admin":{"passwordSecretRef":{"name":"root"}}}}',
   );
   const steps = async () => {
-    const preview = await site.previewOf('arc-1');
+    const command = await site.commandFor('arc-1');
     await new DeletionGuard(scene).deleteAnyway('pvc/data-arc-1');
-    expect(await site.replace('arc-1', preview)).not.toContain(password);
+    expect(await site.replace('arc-1', command)).not.toContain(password);
     await site.expectWhole('arc-1');
   };
   await underWrites(site, steps, access);

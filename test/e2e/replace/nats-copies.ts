@@ -4,11 +4,11 @@ import { expect } from '@jest/globals';
 import { loseBlock, SMALL_BLOCKS } from '../../testbed/nats-blocks.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard } from '../disruption/guarded.ts';
+import { measurePause } from '../harness/measure-pause.ts';
 import { asNats } from '../harness/nats-store.ts';
 import type { NatsStore } from '../harness/nats-store.ts';
 import type { NatsStream } from '../harness/nats-stream.ts';
 import { NatsUser } from '../harness/nats-user.ts';
-import { previewUntil } from '../harness/replace-member.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
 
@@ -18,17 +18,19 @@ const { maxBytes, messages, size } = SMALL_BLOCKS;
 
 export async function natsShortCopy(scene: Scene): Promise<void> {
   const site = await Site.start(scene, { replicas: 4, options: { nats: { dataOn: 0 } } });
-  const { raft, env } = site;
+  const { raft, admin } = site;
   const [store, guard, user] = [asNats(site.store), new Guard(scene), new NatsUser(scene, raft)];
   const ledger = await store.data.add({ name: 'LEDGER', on: [0, 1, 3], maxBytes });
   await ledger.writeMany(messages - ledger.acknowledged, size);
-  store.data.keepWriting(await store.data.add({ name: 'BUSY', on: [0, 1, 3] }));
+  const busy = await store.data.add({ name: 'BUSY', on: [0, 1, 3] });
+  store.data.keepWriting(busy);
+  site.measuresWith(() => measurePause(scene, async () => busy.write()));
   await allCopiesAreFull(store, ledger);
   await shorten(scene, store, ledger);
   const fuller = /has\s+messages\s+that\s+arc-0\s+lacks.*ORDERS\/LEDGER/s;
 
   await site.expectRefused('arc-1', fuller);
-  await previewUntil('kubectl raft restart sts/arc --yes', env, 1, fuller);
+  await admin.until('kubectl raft restart sts/arc --yes', 1, fuller);
   await user.planReplicas(3);
   await raft.conditionIs('Stalled', { reason: 'ScalingBlocked', message: /Cannot move ORDERS\/LEDGER: arc-0 lacks/ });
   await user.planReplicas(4);
@@ -40,7 +42,7 @@ export async function natsShortCopy(scene: Scene): Promise<void> {
   await scene.pollsLater(1);
   expect({ pods: store.uidsOf(holders), evacuated: store.evacuated }).toEqual({ pods, evacuated: [] });
 
-  await site.replace('arc-0');
+  await site.replace('arc-0', await site.advisedFor('arc-0'));
   await guard.rolledOut();
   await allCopiesAreFull(store, ledger);
   await raft.conditionIs('Ready', { status: 'True', reason: 'Healthy' });

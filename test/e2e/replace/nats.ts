@@ -2,9 +2,17 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { measurePause } from '../harness/measure-pause.ts';
 import { asNats } from '../harness/nats-store.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
+
+async function start(scene: Scene): Promise<Site> {
+  const site = await Site.start(scene);
+  const orders = asNats(site.store).data.stream('ORDERS');
+  site.measuresWith(() => measurePause(scene, async () => orders.write()));
+  return site;
+}
 
 /** A read through a client could be served by another replica, so this compares the pod's own copies. */
 async function expectRefilled(site: Site, pod: string): Promise<void> {
@@ -19,7 +27,7 @@ async function expectRefilled(site: Site, pod: string): Promise<void> {
 }
 
 export async function natsLeaderMoves(scene: Scene): Promise<void> {
-  const site = await Site.start(scene);
+  const site = await start(scene);
   await site.changeStorageClass();
   await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/);
   await site.store.leadBy('arc-1');
@@ -29,19 +37,19 @@ export async function natsLeaderMoves(scene: Scene): Promise<void> {
 }
 
 export async function natsDamaged(scene: Scene): Promise<void> {
-  const site = await Site.start(scene);
+  const site = await start(scene);
   await site.damage('arc-2', true);
   await site.expectRefused('arc-2', /cannot list its consumers.*--accept-data-loss/);
-  await site.replace('arc-2', `${await site.previewOf('arc-2')} --accept-data-loss`);
+  await site.replace('arc-2', `${await site.advisedFor('arc-2')} --accept-data-loss`);
   await expectRefilled(site, 'arc-2');
 }
 
 export async function natsOnlyCopyOnDeadNode(scene: Scene): Promise<void> {
-  const site = await Site.start(scene);
+  const site = await start(scene);
   const { data } = asNats(site.store);
   await site.loseNode('arc-0', 'Terminating');
   await site.expectRefused('arc-0', /No running pod has a copy of BILLING.RECEIPTS, ORDERS.AUDIT\./);
   for (const name of ['AUDIT', 'RECEIPTS']) data.forget(data.stream(name));
-  await site.replace('arc-0', `${await site.previewOf('arc-0')} --accept-data-loss`);
+  await site.replace('arc-0', `${await site.commandFor('arc-0')} --accept-data-loss`);
   await expectRefilled(site, 'arc-0');
 }

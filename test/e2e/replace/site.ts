@@ -1,99 +1,105 @@
 import { expect } from '@jest/globals';
-import { randomBytes } from 'node:crypto';
-import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 
-import type { KubeObject } from '../../testbed/kube-object.ts';
+import { allowDeletionKey } from '../../../src/api/deletion-guard.ts';
+import { holdFinalizer } from '../../../src/cli/replace/hold.ts';
 import { kubeconfig } from '../../testbed/kubeconfig.ts';
-import { NodeAgent } from '../../testbed/node-agent/agent.ts';
-import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard } from '../disruption/guarded.ts';
 import { DeletionGuard } from '../harness/deletion-guard.ts';
+import { deletionsIn } from '../harness/deletions.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
-import { Provisioner } from '../harness/provisioner.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
-import { previewUntil, replaceMember } from '../harness/replace-member.ts';
+import { repeated } from '../harness/repeated.ts';
+import { Administrator, show } from '../harness/replace-member.ts';
 import { pasteSection } from '../harness/runbook.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import type { Store, StoreOptions } from '../harness/store.ts';
 import { userEnvironment } from '../plugin/shell.ts';
-import type { Variables } from '../plugin/shell.ts';
 import { pluginOf } from '../restart/admin.ts';
+import { Volumes } from './volumes.ts';
 
-export const guide = 'docs/guides/replace-member.md';
-const waitOptions = { timeout: 180_000, interval: 500 };
-
-interface Pvc extends KubeObject {
-  readonly spec: { readonly volumeName?: string; readonly storageClassName?: string };
-}
+const guide = 'docs/guides/replace-member.md';
 
 interface Setup {
   /** Default: 3. */
   readonly replicas?: number;
   readonly spec?: SpecOptions;
   readonly options?: StoreOptions;
-  /** The user's own variables. */
-  readonly env?: Variables;
 }
 
-/** A store under every guard, the ways in which its volumes fail, and an administrator who follows the preview. */
+/** Starts writing. The result stops that, and returns the longest pause in milliseconds. */
+type MeasurePause = () => () => Promise<number>;
+
+/** A store under every guard, the ways in which its pods fail, and an administrator who runs what is printed. */
 export class Site {
   readonly scene: Scene;
   readonly store: Store;
   readonly raft: RaftCluster;
-  readonly env: Variables;
+  readonly admin: Administrator;
+  readonly volumes: Volumes;
   readonly #replicas: number;
+  #measurePause: MeasurePause | undefined;
 
-  private constructor(scene: Scene, { store, raft }: Healthy, env: Variables, replicas: number) {
+  private constructor(scene: Scene, healthy: Healthy, admin: Administrator, volumes: Volumes, replicas: number) {
     this.scene = scene;
-    this.store = store;
-    this.raft = raft;
-    this.env = env;
+    this.store = healthy.store;
+    this.raft = healthy.raft;
+    this.admin = admin;
+    this.volumes = volumes;
     this.#replicas = replicas;
   }
 
-  static async start(scene: Scene, { replicas = 3, spec, options, env }: Setup = {}): Promise<Site> {
-    const { suite, namespace } = scene;
-    const { kube, run, controlPlane } = suite.bed;
-    const provisioner = new Provisioner(kube, namespace);
-    scene.onCleanup(() => void provisioner.end().catch(() => undefined));
-    scene.skipTimings();
+  static async start(scene: Scene, { replicas = 3, spec, options }: Setup = {}): Promise<Site> {
+    const volumes = new Volumes(scene);
     await installDisruptionGuard(scene);
     const healthy = await scene.healthy(replicas, { ...everyGuard, ...spec }, options);
     await expectEveryGuard(scene, healthy.raft, 'arc-0');
-    const config = run.file(`admin-of-${namespace}.kubeconfig`, kubeconfig(controlPlane.access, namespace));
-    const user = { ...userEnvironment(suite.bed, await pluginOf(scene)), KUBECONFIG: config, ...env };
-    return new Site(scene, healthy, user, replicas);
+    return new Site(scene, healthy, await startAdministrator(scene), volumes, replicas);
+  }
+
+  measuresWith(measurePause: MeasurePause): void {
+    this.#measurePause = measurePause;
+  }
+
+  /** The command on the first screen. */
+  async advisedFor(pod: string): Promise<string> {
+    return this.admin.advisedOn('kubectl raft status arc', pod);
   }
 
   /** The command that the deletion guard names when it refuses to delete the pod's PVC. */
-  async previewOf(pod: string): Promise<string> {
-    const { metadata } = await this.#pvcOf(pod);
-    const [refusal = ''] = await new DeletionGuard(this.scene).refusalsOf(
-      `delete pvc/${metadata.name} --dry-run=server`,
-    );
-    const command = `kubectl raft status arc -n ${this.scene.namespace} --replace ${pod}`;
-    expect(refusal).toContain(`\`${command}\``);
-    return command;
+  async commandFor(pod: string): Promise<string> {
+    const { metadata } = await this.volumes.pvcOf(pod);
+    return this.admin.advisedOn(`kubectl delete pvc ${metadata.name} --dry-run=server`, pod);
   }
 
-  /** Expects a refusal without commands. */
   async expectRefused(pod: string, cause: RegExp): Promise<void> {
-    const screen = await previewUntil(await this.previewOf(pod), this.env, 1, cause);
-    expect(screen).not.toContain('kubectl delete');
+    await this.admin.until(`${await this.commandFor(pod)} --dry-run`, 1, cause);
   }
 
-  /** Runs the printed commands. Expects a new PVC, and the old volume as a backup. */
-  async replace(pod: string, preview?: string): Promise<string> {
-    const old = await this.#pvcOf(pod);
-    const command = preview ?? (await this.previewOf(pod));
-    const [screen] = await Promise.all([replaceMember(command, this.env), this.#endFaultsWith(old, pod)]);
-    const volume = { apiVersion: 'v1', kind: 'PersistentVolume', name: String(old.spec.volumeName) };
-    expect(await this.scene.suite.bed.kube.get(volume)).toMatchObject({
-      spec: { persistentVolumeReclaimPolicy: 'Retain' },
-    });
-    return screen;
+  /** Runs the command to its end, and returns its output. */
+  async replace(pod: string, command?: string): Promise<string> {
+    const line = command ?? (await this.commandFor(pod));
+    return this.replacing([pod], async () => this.admin.replace(line));
+  }
+
+  /** Expects that `run` gives the pods new PVCs, and that the output it returns names the old volumes as backups. */
+  async replacing(pods: readonly string[], run: () => Promise<string>): Promise<string> {
+    const { scene, store, volumes } = this;
+    const old = await Promise.all(pods.map(async (pod) => ({ pod, pvc: await volumes.pvcOf(pod) })));
+    const stops = old.map(({ pod, pvc }) =>
+      // A new volume is not tied to a dead node.
+      repeated(scene, async () => {
+        if ((await volumes.pvcOf(pod)).metadata.uid === pvc.metadata.uid) return;
+        volumes.agent.release(store.pod(pod));
+        volumes.agent.confirmDeletion(store.pod(pod));
+      }),
+    );
+    const longestPause = this.#measurePause?.();
+    const output = await run();
+    if (longestPause) show(scene.namespace, `Longest write pause: ${Math.round(await longestPause())} ms`);
+    for (const { pvc } of old) await volumes.expectKept(pvc, output);
+    await Promise.all(stops.map(async (stop) => stop()));
+    return output;
   }
 
   /** Waits until every pod is a live voter, and expects that the guards protect the new pod. */
@@ -102,39 +108,25 @@ export class Site {
     await this.store.everyNodeLists(voters);
     await this.raft.settledAs({ voters, tolerance: Math.floor((voters.length - 1) / 2) }, this.store);
     await new Guard(this.scene).needs(Math.floor(voters.length / 2) + 1, voters);
-    await (await new DeletionGuard(this.scene).enforced(pod)).expectNoOverride();
+    await new DeletionGuard(this.scene).enforced(pod);
+    await expectNothingLeft(this.scene);
+    this.raft.expectRemovals([]);
   }
 
-  /** Overwrites every file of the volume, so that the pod crash-loops. With `andFolders`, the folders become files too. */
+  /** See `Volumes.damage`. */
   async damage(pod: string, andFolders = false): Promise<void> {
-    const { name, uid } = (await this.#pvcOf(pod)).metadata;
-    const folder = this.scene.suite.bed.run.folder('claims', this.scene.namespace, `${name}-${uid}`);
-    await this.#agent.killAndStayDown(this.store.pod(pod));
-    for (const entry of readdirSync(folder, { recursive: !andFolders, encoding: 'utf8' })) {
-      const path = join(folder, entry);
-      if (statSync(path).isDirectory() && !andFolders) continue;
-      rmSync(path, { recursive: true });
-      writeFileSync(path, randomBytes(65_536));
-    }
-    this.#agent.release(this.store.pod(pod));
-    await this.#notLive(pod);
+    await this.volumes.damage(pod, andFolders);
+    await this.notLive(pod);
   }
 
   /** As on a dead node: the process is gone, and the pod stays Terminating, or its successor stays Pending. */
   async loseNode(pod: string, stuck: 'Terminating' | 'Pending'): Promise<void> {
-    await this.#agent.killAndStayDown(this.store.pod(pod));
-    if (stuck === 'Terminating') this.#agent.neverConfirmDeletion(this.store.pod(pod));
-    await this.#notLive(pod);
+    const { agent } = this.volumes;
+    await agent.killAndStayDown(this.store.pod(pod));
+    if (stuck === 'Terminating') agent.neverConfirmDeletion(this.store.pod(pod));
+    await this.notLive(pod);
     await new DeletionGuard(this.scene).released(`pod/${pod}`);
-    await this.scene.suite.kubectl([
-      'delete',
-      'pod',
-      pod,
-      '-n',
-      this.scene.namespace,
-      '--grace-period=1',
-      '--wait=false',
-    ]);
+    await new Guard(this.scene).kubectl('delete', 'pod', pod, '--grace-period=1', '--wait=false');
   }
 
   /** Recreates the StatefulSet with another storage class, as the guide says. */
@@ -143,34 +135,36 @@ export class Site {
   }
 
   async storageClassOf(pod: string): Promise<string | undefined> {
-    return (await this.#pvcOf(pod)).spec.storageClassName;
+    return (await this.volumes.pvcOf(pod)).spec.storageClassName;
   }
 
-  async #notLive(pod: string): Promise<void> {
+  async notLive(pod: string): Promise<void> {
     await this.raft.becomes(`${pod} not live beside a leader`, ({ leader, members = [] }) => {
       const isLive = members.some(({ id, live }) => id === pod && live);
       return leader !== undefined && !isLive;
     });
   }
+}
 
-  /** A new volume is not tied to the dead node. */
-  async #endFaultsWith({ metadata: { uid } }: Pvc, pod: string): Promise<void> {
-    await waitUntil(`a new PVC of ${pod}`, waitOptions, async () => (await this.#pvcOf(pod)).metadata.uid !== uid);
-    this.#agent.release(this.store.pod(pod));
-    this.#agent.confirmDeletion(this.store.pod(pod));
-  }
+/** The removals of the scene are then the plugin's. */
+export async function startAdministrator(scene: Scene): Promise<Administrator> {
+  const { suite, namespace } = scene;
+  const { run, controlPlane } = suite.bed;
+  scene.skipTimings();
+  scene.removesByHand(...ids(5));
+  const config = run.file(`admin-of-${namespace}.kubeconfig`, kubeconfig(controlPlane.access, namespace));
+  const admin = new Administrator(namespace, {
+    ...userEnvironment(suite.bed, await pluginOf(scene)),
+    KUBECONFIG: config,
+  });
+  scene.onCleanup(() => show(namespace, ['Commands:', ...admin.commands].join('\n    ')));
+  return admin;
+}
 
-  async #pvcOf(pod: string): Promise<Pvc> {
-    const { suite, namespace } = this.scene;
-    const all = await suite.bed.kube.list<Pvc>({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace });
-    const pvc = all.find(({ metadata }) => metadata.name.endsWith(`-${pod}`));
-    if (!pvc) throw new Error(`${pod} has no PVC`);
-    return pvc;
-  }
-
-  get #agent(): NodeAgent {
-    const { agent } = this.scene.suite.bed;
-    if (agent instanceof NodeAgent) return agent;
-    throw new Error('this test needs the process test bed');
-  }
+/** Expects no finalizer, override or Lease, and that every removal went to another member, which led. */
+export async function expectNothingLeft({ suite, namespace, requests }: Scene): Promise<void> {
+  const objects = await suite.kubectl(['get', 'pod,pvc,lease', '-n', namespace, '-o', 'json']);
+  const traces = [holdFinalizer, allowDeletionKey, 'raft-restart-arc'];
+  expect(traces.filter((trace) => objects.includes(`"${trace}"`))).toEqual([]);
+  expect(deletionsIn(requests).filter(({ member, on, onLeader }) => member === on || !onLeader)).toEqual([]);
 }

@@ -1,0 +1,144 @@
+/** The live leader of an etcd with a fixed peer list takes every kind of step, apart from those for a dead node or an alarm. */
+import { expect } from '@jest/globals';
+
+import { holdFinalizer } from '../../../src/cli/replace/hold.ts';
+import { Guard } from '../disruption/guarded.ts';
+import type { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import type { Scene } from '../harness/scene.ts';
+import { joinExisting, underWrites } from './etcd.ts';
+import { Site } from './site.ts';
+
+const pod = 'arc-1';
+const otherVoter = 'arc-2';
+
+/** How the line of each step begins, in their order. */
+const steps = [
+  'Set PersistentVolume',
+  'Transferred leadership',
+  'Added a finalizer',
+  'Stopping pod',
+  'Removed member',
+  'Added a learner',
+  'Deleted PVC',
+  'Released pod arc-1, which Kubernetes',
+  'Promoted learner',
+] as const;
+
+type Step = (typeof steps)[number];
+
+interface Stage {
+  readonly site: Site;
+  readonly command: string;
+  readonly writes: AcknowledgedWrites;
+}
+
+/** After `interrupt`, the same command has to finish the replacement. */
+async function interrupted(scene: Scene, interrupt: (stage: Stage) => Promise<void>): Promise<string> {
+  const site = await Site.start(scene, { options: { etcd: { startup: 'fixedList' } } });
+  let output = '';
+  await underWrites(site, async (writes) => {
+    await joinExisting(site, pod);
+    await site.store.leadBy(pod);
+    const command = await site.commandFor(pod);
+    output = await site.replacing([pod], async () => {
+      await interrupt({ site, command, writes });
+      return site.admin.replace(command);
+    });
+    await site.expectWhole(pod);
+  });
+  return output;
+}
+
+export async function killedAfterEveryStep(scene: Scene): Promise<void> {
+  const last = await interrupted(scene, async (stage) => {
+    const taken: Step[] = [];
+    while (!taken.includes('Promoted learner')) {
+      taken.push(...stepsIn(await killAfter(steps, stage)));
+      await stage.writes.more(20);
+      // The next run would otherwise wait for the Lease to expire.
+      await new Guard(scene).kubectl('patch', 'lease/raft-restart-arc', '-p', '{"spec":{"holderIdentity":null}}');
+    }
+    // An election can repeat the transfer, or make it unnecessary.
+    const isCertain = (step: Step) => step !== 'Transferred leadership';
+    expect(taken.filter(isCertain)).toEqual(steps.filter(isCertain));
+  });
+  expect(stepsIn(last)).toEqual([]);
+}
+
+export async function leaseExpires(scene: Scene): Promise<void> {
+  const last = await interrupted(scene, async (stage) => {
+    await killAfter(['Removed member'], stage);
+    await stage.site.admin.until(`${stage.command} --dry-run`, 1, /is running, or was killed/);
+  });
+  expect(last).toContain('Another restart or replacement holds Lease raft-restart-arc.');
+}
+
+/** The pod keeps running or returns, so that the store serves without the failed voter. */
+export async function voterFailsEarly(scene: Scene): Promise<void> {
+  await interrupted(scene, async (stage) => {
+    for (const step of ['Set PersistentVolume', 'Added a finalizer', 'Stopping pod'] as const)
+      await whileVoterIsDown(step, stage, async (output) => {
+        expect(output).not.toContain('Removed member');
+        if (step === 'Stopping pod') expect(output).toContain(`Released pod ${pod}, which restarts on its old volume.`);
+        await stage.writes.more(20);
+        expect(await isHeld(scene)).toBe(false);
+      });
+  });
+}
+
+/** One of two voters has no quorum, so the empty pod must not start, and its learner must not be promoted. */
+export async function voterFailsLate(scene: Scene): Promise<void> {
+  await interrupted(scene, async (stage) => {
+    const { volumes, store } = stage.site;
+    const { uid } = (await volumes.pvcOf(pod)).metadata;
+    for (const step of ['Removed member', 'Added a learner'] as const)
+      await whileVoterIsDown(step, stage, async () => {
+        const { metadata } = await volumes.pvcOf(pod);
+        expect([metadata.uid, metadata.deletionTimestamp]).toEqual([uid, undefined]);
+      });
+    await whileVoterIsDown('Deleted PVC', stage, async (output) => {
+      expect(output).toContain(`Pod ${pod} stays stopped`);
+      expect([await isHeld(scene), ...store.uidsOf([pod])]).toEqual([true, undefined]);
+    });
+    await whileVoterIsDown('Released pod arc-1, which Kubernetes', stage, async (output) => {
+      expect(output).not.toContain('Promoted learner');
+    });
+  });
+}
+
+async function killAfter(lastSteps: readonly Step[], { site, command }: Stage): Promise<string> {
+  const { code, output } = await site.admin.confirm(command, (line, signal) => {
+    if (lastSteps.some((step) => line.startsWith(step))) signal('SIGKILL');
+  });
+  expect({ code, output }).toMatchObject({ code: -1 });
+  return output;
+}
+
+/** Suspends the plugin after `step` until the other voter is dead. The run must fail, and the voter returns after `check`. */
+async function whileVoterIsDown(step: Step, stage: Stage, check: (output: string) => Promise<void>): Promise<void> {
+  const { admin, store, raft, volumes } = stage.site;
+  let failure: Promise<unknown> | undefined;
+  const result = await admin.confirm(`${stage.command} --timeout=25s`, (line, signal) => {
+    if (failure !== undefined || !line.startsWith(step)) return;
+    signal('SIGSTOP');
+    failure = volumes.agent.killAndStayDown(store.pod(otherVoter)).finally(() => signal('SIGCONT'));
+  });
+  await failure;
+  expect(stepsIn(result.output).at(-1)).toBe(step);
+  expect(result.code).toBeGreaterThan(0);
+  await check(result.output);
+  volumes.agent.release(store.pod(otherVoter));
+  await stage.writes.more(20);
+  await raft.becomes(`${otherVoter} live`, ({ members = [] }) =>
+    members.some(({ id, live }) => id === otherVoter && live),
+  );
+}
+
+function stepsIn(output: string): readonly Step[] {
+  return output.split('\n').flatMap((line) => steps.filter((step) => line.startsWith(step)));
+}
+
+async function isHeld(scene: Scene): Promise<boolean> {
+  const finalizers = await new Guard(scene).kubectl('get', 'pod', pod, '-o', 'jsonpath={.metadata.finalizers}');
+  return finalizers.includes(holdFinalizer);
+}
