@@ -73,9 +73,17 @@ const bedParts: readonly Part[] = [
   },
   {
     name: 'replace',
-    description: 'The printed commands that replace a member, on every store that has them',
+    description: '`kubectl raft replace` on every store that it supports, and on every version of etcd',
     steps: [
       endToEnd('replacing a member', 'replace', { env: { NATS: '2.15', VAULT: stores.vault.versions.at(-1) ?? '' } }),
+      ...stores.etcd.versions
+        .filter((version) => version !== stores.etcd.defaultVersion)
+        .map((ETCD) =>
+          endToEnd(`replacing a member: etcd ${ETCD}`, 'replace', {
+            env: { ETCD },
+            select: { titles: ['^replace on etcd: '] },
+          }),
+        ),
     ],
   },
   {

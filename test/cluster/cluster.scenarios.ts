@@ -29,6 +29,7 @@ import { deletionGuard } from './scenarios/deletion-guard.ts';
 import { disruptions } from './scenarios/disruptions.ts';
 import { failovers } from './scenarios/failover.ts';
 import { plugin } from './scenarios/plugin.ts';
+import { damagedPod } from './scenarios/replace.ts';
 import { rolled, upgradedAndBack } from './scenarios/rollout.ts';
 import { ClusterSuite } from './scenarios/suite.ts';
 
@@ -86,6 +87,7 @@ const alone = [
   upgradedAndBack,
   ...disruptions,
   deletionGuard,
+  damagedPod,
 ];
 for (const scenario of alone) test(scenario.title, () => run(scenario), sceneTimeout);
 

@@ -1,4 +1,4 @@
-import type { Replacement } from '../../src/cli/replace/preview.ts';
+import type { ReplaceReport } from '../../src/cli/commands/replace.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
 import { shell } from '../e2e/plugin/shell.ts';
 import { type Advice, firstAdvice, isOf } from '../twins/advice.ts';
@@ -12,8 +12,8 @@ const PATIENCE = 25;
 const GIVE_UP = 75;
 /** Seconds after which a repair that keeps replacing pods has failed. */
 const LIMIT = 240;
-/** The preview changes nothing itself, but has commands that do. The user confirms the risks of a bypass. */
-const HABITS = { follows: ['ReplaceMember'], confirms: ['BypassGuard'] } as const;
+/** The user confirms the risks of a bypass. */
+const HABITS = { confirms: ['BypassGuard'] } as const;
 
 export interface Repair {
   /** What the user did. */
@@ -92,14 +92,15 @@ async function read(subject: Subject): Promise<readonly NonNullable<ReportData['
 
 /** False if the command did nothing, so that it may be tried again. */
 export async function follow(subject: Subject, advice: Advice): Promise<boolean> {
-  if (!isOf(HABITS.follows, advice)) return (await subject.run(advice.line)).code === 0;
-  let replacement = await preview(subject, advice.line);
-  // The preview cannot see what only this member has. The client has written nothing of that kind, as the judge checks.
-  if (replacement?.losses) replacement = await preview(subject, `${advice.line} --accept-data-loss`);
-  return replacement?.verdict === 'healthy' && (await subject.run(replacement.commands.join(' &&\n'))).code === 0;
+  if (!isOf(['ReplaceMember'], advice)) return (await subject.run(advice.line)).code === 0;
+  const { plan = [], replaced = [] } = await replace(subject, advice.line);
+  if (replaced.length > 0 || plan.every(({ losses }) => losses.length === 0)) return replaced.length > 0;
+  // The plan cannot see what only this member has. The client has written nothing of that kind, as the judge checks.
+  const accepted = await replace(subject, `${advice.line} --accept-data-loss`);
+  return (accepted.replaced ?? []).length > 0;
 }
 
-async function preview(subject: Subject, line: string): Promise<Replacement | undefined> {
-  const { stdout } = await subject.run(`${line} -o json`);
-  return stdout === '' ? undefined : (JSON.parse(stdout) as { readonly replacement: Replacement }).replacement;
+async function replace(subject: Subject, line: string): Promise<Partial<ReplaceReport>> {
+  const { stdout } = await subject.run(`${line} --timeout=${GIVE_UP}s -o json`);
+  return JSON.parse(stdout || '{}') as Partial<ReplaceReport>;
 }

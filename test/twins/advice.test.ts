@@ -28,8 +28,9 @@ test('advice includes the steps that complete it, with their risk, and confirms 
   });
 });
 
-test('a user may follow a step that reads, and confirm another prompt', () => {
-  expect(firstAdvice([[offerOf(describing('a'))]], { follows: ['DescribePod'] })?.kind).toBe('DescribePod');
+test('every user confirms a replacement, and some confirm another prompt', () => {
+  const replace = changing({ kind: 'ReplaceMember', ...site, pods: ['arc-1'] });
+  expect(firstAdvice([[replace]])?.line).toBe('kubectl raft replace arc -n db --pod=arc-1 --yes');
   expect(firstAdvice([[changing(scale)]], { confirms: [scale.kind] })?.line).toBe(`${line} --yes`);
 });
 

@@ -20,25 +20,29 @@ export function offerOf({ command, risk, isSequel }: Pick<Step, 'command' | 'ris
   return { kind: command.kind, risk, isSequel, ...(line !== undefined && { command: line }) };
 }
 
-const restarts: readonly CommandKind[] = ['RestartAll', 'RestartOutdated', 'RestartPods', 'RestartProtectedPod'];
+/** Every user confirms the plans of these. */
+const planned: readonly CommandKind[] = [
+  'ReplaceMember',
+  'RestartAll',
+  'RestartOutdated',
+  'RestartPods',
+  'RestartProtectedPod',
+];
 
 interface Habits {
-  /** The kinds that this user follows although they only read. */
-  readonly follows?: readonly CommandKind[];
-  /** The kinds whose prompt this user confirms, besides restarts. */
+  /** The other kinds whose prompt this user confirms. */
   readonly confirms?: readonly CommandKind[];
 }
 
 /** The first step that changes something with kubectl. `findings` has the steps of each. */
 export function firstAdvice(
   findings: readonly (readonly Offer[])[],
-  { follows = [], confirms = [] }: Habits = {},
+  { confirms = [] }: Habits = {},
 ): Advice | undefined {
   for (const offers of findings) {
     // The status offers to restore the guard as soon as it is lifted. That would cancel the previous step.
     const first = offers.find(
-      (offer) =>
-        usesKubectl(offer) && !isOf(['RestoreGuard'], offer) && (offer.risk !== 'Reads' || isOf(follows, offer)),
+      (offer) => usesKubectl(offer) && !isOf(['RestoreGuard'], offer) && offer.risk !== 'Reads',
     );
     if (!first) continue;
     const later = offers.slice(offers.indexOf(first) + 1);
@@ -47,7 +51,7 @@ export function firstAdvice(
       .slice(0, end === -1 ? undefined : end)
       .filter((each) => usesKubectl(each) && each.risk !== 'Reads');
     const steps = [first, ...sequels];
-    const lines = steps.map((step) => `${step.command}${isOf([...restarts, ...confirms], step) ? ' --yes' : ''}`);
+    const lines = steps.map((step) => `${step.command}${isOf([...planned, ...confirms], step) ? ' --yes' : ''}`);
     return { kind: first.kind, line: lines.join(' && '), losesData: steps.some(({ risk }) => risk === 'MayLoseData') };
   }
   return undefined;

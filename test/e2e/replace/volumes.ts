@@ -39,18 +39,13 @@ export class Volumes {
     return pvc;
   }
 
-  /** Overwrites every file of the volume, so that the pod crash-loops. With `andFolders`, the folders become files too. */
+  /** Makes the pod crash-loop. See `overwriteFiles`. */
   async damage(pod: string, andFolders = false): Promise<void> {
     const { suite, namespace } = this.#scene;
     const { name, uid } = (await this.pvcOf(pod)).metadata;
     const folder = suite.bed.run.folder('claims', namespace, `${name}-${uid}`);
     await this.agent.killAndStayDown(`${namespace}/${pod}`);
-    for (const entry of readdirSync(folder, { recursive: !andFolders, encoding: 'utf8' })) {
-      const path = join(folder, entry);
-      if (statSync(path).isDirectory() && !andFolders) continue;
-      rmSync(path, { recursive: true });
-      writeFileSync(path, randomBytes(65_536));
-    }
+    overwriteFiles(folder, andFolders);
     this.agent.release(`${namespace}/${pod}`);
   }
 
@@ -81,5 +76,15 @@ export class Volumes {
 
   get #pvcs() {
     return { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace: this.#scene.namespace };
+  }
+}
+
+/** Fills every file with random bytes. With `andFolders`, the folders become such files too. */
+export function overwriteFiles(folder: string, andFolders = false): void {
+  for (const entry of readdirSync(folder, { recursive: !andFolders, encoding: 'utf8' })) {
+    const path = join(folder, entry);
+    if (statSync(path).isDirectory() && !andFolders) continue;
+    rmSync(path, { recursive: true });
+    writeFileSync(path, randomBytes(65_536));
   }
 }

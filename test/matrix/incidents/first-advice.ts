@@ -1,13 +1,10 @@
 import type { ReportData, StepData } from '../../../src/cli/report/data.ts';
-import { type Advice, firstAdvice, isOf } from '../../twins/advice.ts';
+import { type Advice, firstAdvice } from '../../twins/advice.ts';
 import type { Incident } from './incident.ts';
 
 export type Action = 'fix' | Advice;
 
 type Finding = NonNullable<ReportData['nextStep']>;
-
-/** It changes nothing itself, but has commands that do. */
-const FOLLOWS = ['ReplaceMember'] as const;
 
 /** What a user does, in order. The screen's advice ends with the finding of `nextStep`, and reading a log repairs nothing. */
 export function actionsOf(
@@ -15,13 +12,13 @@ export function actionsOf(
   { namesFix, trueConditions }: Pick<Incident, 'namesFix' | 'trueConditions'>,
 ): readonly Action[] {
   const last = findings.findIndex(({ source, cause }) => source === nextStep?.source && cause === nextStep.cause);
-  const repairs = (step: StepData) => step.risk !== 'Reads' || isOf(FOLLOWS, step);
+  const repairs = (step: StepData) => step.risk !== 'Reads';
   const { steps = [] } = findings.slice(0, last + 1).find((each) => each.steps.some(repairs)) ?? {};
   return withSequels(steps).flatMap((group): readonly Action[] => {
     const [{ condition }] = group;
     if (group.some(({ message }) => namesFix.test(message))) return ['fix'];
     if (condition !== undefined && trueConditions?.test(condition) !== true) return [];
-    const advice = firstAdvice([group], { follows: FOLLOWS });
+    const advice = firstAdvice([group]);
     return advice ? [advice] : [];
   });
 }

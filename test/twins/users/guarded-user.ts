@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 
 import type { Command } from '../../../src/api/advice/command.ts';
+import type { Step as AdviceStep } from '../../../src/api/advice/step.ts';
 import type { Managed } from '../../testbed/processes.ts';
 import { type Advice, firstAdvice, offerOf, offersIn } from '../advice.ts';
 import type { Cluster } from '../cluster.ts';
@@ -89,7 +90,7 @@ export class GuardedUser {
     const findings = findingsOf(this.#cluster, this.#twin.namespace);
     const ofGuard = findings.filter(({ source }) => source === 'DisruptionGuard');
     const refusals = `${this.#refusal} ${this.#twin.refusal ?? ''}`;
-    const ofStatus = [...ofGuard, ...findings].map(({ steps }) => steps.map(offerOf));
+    const ofStatus = [...ofGuard, ...findings].map(({ steps }) => steps.filter(applies).map(offerOf));
     return firstAdvice([offersIn(refusals, this.#waysPastRefusals()), ...ofStatus]);
   }
 
@@ -129,4 +130,9 @@ export class GuardedUser {
     this.#running = undefined;
     this.#actedAt = this.#timeline.now;
   }
+}
+
+/** A replacement's condition is a damaged volume or a permanently lost disk, and no history has one. */
+function applies({ command, condition }: AdviceStep): boolean {
+  return command.kind !== 'ReplaceMember' || condition === undefined;
 }
