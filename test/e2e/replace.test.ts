@@ -16,6 +16,7 @@ import * as etcd from './replace/etcd.ts';
 import * as interruptions from './replace/interruptions.ts';
 import { natsShortCopy } from './replace/nats-copies.ts';
 import * as nats from './replace/nats.ts';
+import { twoOfFive, twoOfFiveInOrder, twoOfFiveWithFixedPeers } from './replace/two-of-five.ts';
 import * as vault from './replace/vault.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries, and every wait has its own deadline. */
@@ -27,8 +28,9 @@ const cases = [
   ['etcd', 'a fixed peer list, and a pod that is stuck Terminating', etcd.fixedPeersOnDeadNode],
   ['etcd', 'a fixed peer list, and an operator that adds members', etcd.fixedPeersWithOperator],
   ['etcd', 'a script that repairs itself', etcd.selfRepairingLeader],
-  ['etcd', 'two of five, one of them Pending', etcd.twoOfFive],
-  ['etcd', 'two of five under OrderedReady', etcd.twoOfFiveInOrder],
+  ['etcd', 'two of five, one of them Pending', twoOfFive],
+  ['etcd', 'two of five under OrderedReady', twoOfFiveInOrder],
+  ['etcd', 'two of five with a fixed peer list', twoOfFiveWithFixedPeers],
   ['etcd', 'the commands for a script, which run only once', etcd.scripted],
   ['etcd', 'no RaftCluster and no operator', etcd.withoutOperator],
   ['etcd', 'refused beside a restart', etcd.besideRestart],

@@ -146,30 +146,6 @@ export async function selfRepairingLeader(scene: Scene): Promise<void> {
   });
 }
 
-/** The plan for one of them names the command for both. */
-export async function twoOfFive(scene: Scene): Promise<void> {
-  const site = await Site.start(scene, { replicas: 5 });
-  await underWrites(site, async () => {
-    await site.loseNode('arc-1', 'Pending');
-    await site.damage('arc-3');
-    const both = /replace them in turn with `([^`]+)`/;
-    const plan = await site.admin.until(`${await site.advisedFor('arc-1')} --dry-run`, 0, both);
-    await site.replacing(['arc-1', 'arc-3'], async () => site.admin.replace(String(both.exec(plan)?.[1])));
-    await site.expectWhole('arc-3');
-  });
-}
-
-export async function twoOfFiveInOrder(scene: Scene): Promise<void> {
-  const site = await Site.start(scene, { replicas: 5, options: { podManagement: 'orderedReady' } });
-  await underWrites(site, async () => {
-    await site.damage('arc-1');
-    await site.damage('arc-3');
-    const command = 'kubectl raft replace arc --pod=arc-3,arc-1';
-    await site.replacing(['arc-1', 'arc-3'], async () => site.admin.replace(command));
-    await site.expectWhole('arc-3');
-  });
-}
-
 /** The restart waits for a pod that does not start, which could otherwise be replaced. */
 export async function besideRestart(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
