@@ -1,5 +1,6 @@
 /** The store's own container in each pod, and whose log may say why the store is not healthy. */
 import type { Command } from '../../api/advice/command.ts';
+import { storeAmong } from '../../controller/observe/failing-container.ts';
 import type * as k8s from '../../kube/models.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import type { Settings } from '../../membership/model/settings.ts';
@@ -50,11 +51,13 @@ export function storeContainers({ namespace, sets, pods }: Snapshot, settings: S
   });
 }
 
-/** If no container declares the port, the first is taken for the store, as `kubectl logs` does. */
 function statusOf({ spec, status }: Pod, adminPort: number): k8s.ContainerStatus | undefined {
-  const all = listAt(spec, 'containers');
-  const server = all.find((each) => listAt(each, 'ports').some((port) => at(port, 'containerPort') === adminPort));
-  return listAt(status, 'containerStatuses').find((each) => at(each, 'name') === at(server ?? all[0], 'name'));
+  const containers = listAt(spec, 'containers').map((each) => ({
+    name: textAt(each, 'name') ?? '',
+    ports: listAt(each, 'ports').map((port) => Number(at(port, 'containerPort'))),
+  }));
+  const store = storeAmong(containers, adminPort);
+  return listAt(status, 'containerStatuses').find((each) => at(each, 'name') === store?.name);
 }
 
 /** It has crashed, or runs and does not work. If no member responds, a Ready pod may only be out of the plugin's reach. */

@@ -38,7 +38,10 @@ function hasSuspects(pods: ReadonlyMap<string, Pod | 'absent'>): boolean {
 export function withFailing<Each extends Pod>(pod: Each, adminPort: number, now: number): Each {
   const { containers } = pod;
   if (containers === undefined) return pod;
-  const store = storeAmong(containers, adminPort);
+  const store = storeAmong(
+    containers.filter(({ kind }) => kind === 'regular'),
+    adminPort,
+  );
   const blocker = containers.find((each) => blocksStart(each, store));
   const sidecars = containers.filter((each) => each !== store && each.kind !== 'init');
   const suspects = [blocker, store, ...sidecars].filter((each) => each !== undefined);
@@ -56,8 +59,11 @@ export function withFailing<Each extends Pod>(pod: Each, adminPort: number, now:
 /** Linkerd puts its proxy before the application, and Istio can. */
 const meshProxies: ReadonlySet<string> = new Set(['istio-proxy', 'linkerd-proxy']);
 
-function storeAmong(containers: readonly CachedContainer[], adminPort: number): CachedContainer | undefined {
-  const regular = containers.filter(({ kind }) => kind === 'regular');
+/** The store's own container, among the regular ones in the order of the spec. */
+export function storeAmong<Each extends Pick<CachedContainer, 'name' | 'ports'>>(
+  regular: readonly Each[],
+  adminPort: number,
+): Each | undefined {
   return regular.find(({ ports }) => ports.includes(adminPort)) ?? regular.find(({ name }) => !meshProxies.has(name));
 }
 

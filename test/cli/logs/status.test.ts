@@ -4,18 +4,22 @@ import { status } from '../../../src/cli/commands/status.ts';
 import { recorded } from '../../stores/logs/recordings.ts';
 import { etcdContainer, fakeCluster } from '../fake-cluster.ts';
 
-test('status quotes the log of the store’s container beside a sidecar, and keeps its verdict', async () => {
+test.each([
+  ['proxy', [{ containerPort: 2379 }]],
+  ['linkerd-proxy', []],
+])('status quotes the log of the store’s container beside %s, and keeps its verdict', async (sidecar, ports) => {
   const { log, end, exitCode } = recorded('etcd-3.7', 'unknown-flag');
-  const terminated = { exitCode, reason: 'Error', finishedAt: new Date(end).toISOString() };
+  const at = new Date(end).toISOString();
+  const terminated = { exitCode, reason: 'Error', startedAt: at, finishedAt: at };
   const containerStatuses = [
-    { name: 'proxy', ready: true, state: { running: {} } },
+    { name: sidecar, ready: true, state: { running: {} } },
     { name: 'etcd', restartCount: 3, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated } },
   ];
   const run = async (logs: Record<string, string>) => {
     const { session, written } = await fakeCluster({
       containers: [
-        { name: 'proxy', image: 'proxy' },
-        { ...etcdContainer, ports: [{ containerPort: 2379 }] },
+        { name: sidecar, image: 'proxy' },
+        { ...etcdContainer, ports },
       ],
       pods: [() => [502, '']],
       podStatuses: { 0: { phase: 'Running', podIP: '127.0.0.1', containerStatuses } },

@@ -1,6 +1,6 @@
 import type { ClusterAssessment } from '../../../assess/assess.ts';
 import { joinWindow } from '../../../assess/non-members.ts';
-import { desiredPodsOf } from '../../../model/observation.ts';
+import { desiredPodsOf, hasCrashLoop } from '../../../model/observation.ts';
 import type { SetFacts } from '../../../model/observation.ts';
 import { nodeLost } from '../../../model/pod-problem.ts';
 import type { Context } from '../../../state/context.ts';
@@ -31,8 +31,8 @@ function hasNewTemplate(name: string, set: SetFacts, { facts }: Context): boolea
 }
 
 function failsAtStart(name: string, { facts, now }: Context): boolean {
-  const { crashLooping, failing, problem, startingSince = Infinity } = runningPod(name, facts) ?? {};
-  if (problem === nodeLost) return false;
-  const isLooping = crashLooping === true || failing?.state === 'looping';
-  return isLooping || problem !== undefined || now.wall >= startingSince + joinWindow;
+  const pod = runningPod(name, facts);
+  if (!pod || pod.problem === nodeLost) return false;
+  const { problem, startingSince = Infinity } = pod;
+  return hasCrashLoop(pod) || problem !== undefined || now.wall >= startingSince + joinWindow;
 }
