@@ -5,6 +5,7 @@ import { status } from '../../src/cli/commands/status.ts';
 import { withLastingCopies } from '../../src/cli/inspect/lasting-copies.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
 import type { CopyComparison } from '../../src/membership/model/copies.ts';
+import type { StoreDriver } from '../../src/stores/common/driver.ts';
 import { drivers } from '../../src/stores/drivers.ts';
 import { difference } from '../membership/replicated.ts';
 import { fakeNats } from './fake-nats.ts';
@@ -36,10 +37,33 @@ test.each<[string, CopyComparison, CopyComparison['kind']]>([
   ['cannot be read again', { kind: 'unknown', cause: 'timeout' }, 'unknown'],
 ])('a difference that %s does not last', async (_, second, kind) => {
   const first = { kind: 'known', reporters: [], differences: [difference('A', [2], [0, 1])] } as const;
-  const results = [first, second];
-  const driver = withLastingCopies({ ...drivers.Nats, compareCopies: async () => results.shift() ?? first });
+  const results = [first];
+  const driver = withLastingCopies({ ...drivers.Nats, compareCopies: async () => results.shift() ?? second });
   const result = await driver.compareCopies?.([], async () => {});
   expect({ differences: [], ...result }).toMatchObject({ kind, differences: [] });
+});
+
+describe.each<[string, CopyComparison]>([
+  ['fails', { kind: 'unknown', cause: 'timeout' }],
+  [
+    'stays undecided',
+    { kind: 'known', reporters: [], differences: [{ ...difference('A', [2], [0, 1]), doubt: 'unconfirmed' }] },
+  ],
+])('a comparison that %s', (_, result) => {
+  const reportAfter = async (times: number) => {
+    const compare = jest.spyOn(drivers.Nats as Required<StoreDriver>, 'compareCopies');
+    for (let count = 0; count < times; count++) compare.mockResolvedValueOnce(result);
+    return reportOn({ streams: { A: [0, 1, 2] } }).finally(() => compare.mockRestore());
+  };
+
+  test('twice is no alarm', async () => expect(await reportAfter(2)).toMatchObject({ verdict: 'healthy', causes: [] }));
+
+  test('three times leaves the verdict unknown', async () =>
+    expect(await reportAfter(3)).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringMatching(/^Cannot compare the copies/),
+      findings: expect.arrayContaining([expect.objectContaining({ source: 'Data', cause: 'DataNotCompared' })]),
+    }));
 });
 
 describe('beside a pod that is Pending', () => {

@@ -20,7 +20,7 @@ import { viaStatefulSets } from '../io/steps.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { accessFindings } from './access-advice.ts';
 import { certificateFindings } from './certificates.ts';
-import { copyFindings, copyProblemOf } from './copies.ts';
+import { copyFindings, copyProblemOf, whyNotCompared } from './copies.ts';
 import { found, inNameOrder, merged, orNoStep, withoutLooks, withVia } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
 import { byName, dataRisks, memberReport, outdatedFindings, withoutResponders } from './members.ts';
@@ -69,6 +69,7 @@ export function reportFromPods(
     downPods: [...down.keys()],
     outsiders,
     readFailure: readFailureOf(inspection),
+    hasUncomparedCopies: whyNotCompared(context) !== undefined,
   });
 
   const cluster = assess(context);

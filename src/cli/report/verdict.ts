@@ -36,6 +36,8 @@ interface OtherFindings {
   readonly guard?: string | undefined;
   /** Why no pod could be read, if they all fail alike. */
   readonly readFailure?: string | undefined;
+  /** A copy of a stream may lack messages, which no health check shows. */
+  readonly hasUncomparedCopies?: boolean;
 }
 
 /** The verdict on a status and its members, with the counts behind it. */
@@ -43,7 +45,7 @@ export function conclude(
   status: RaftClusterStatus,
   members: readonly MemberReport[],
   snapshot: Snapshot,
-  { sealedPods, downPods, outsiders, guard, readFailure }: OtherFindings,
+  { sealedPods, downPods, outsiders, guard, readFailure, hasUncomparedCopies }: OtherFindings,
 ): Counts & Pick<Report, 'verdict' | 'summary' | 'headlines' | 'certificates' | 'members' | 'otherPods'> {
   const counts = countsOf(status, members);
   const sealed = [
@@ -78,6 +80,7 @@ export function conclude(
     ...(isKnown || health?.reason === 'QuorumLost' ? [] : [readFailure ?? unknownHeadline(health)]),
     ...(hasLeader && unknown > 0 ? [`${counted(unknown, 'member')} unknown.`] : []),
     ...(hasLeader && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
+    ...(hasUncomparedCopies ? ['Cannot compare the copies of the streams.'] : []),
   ];
   // Blocked evictions follow from any other problem.
   const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;

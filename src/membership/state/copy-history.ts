@@ -49,16 +49,20 @@ export function copyHistoryIn(
   const isPublished = (id: string) =>
     facts.cluster.status.members?.some((each) => each.id === id && each.replicaProblem === messagesMissing) === true;
   const differences = certainAmong(comparison.differences).map((difference) => {
-    const known = before.find(
-      ({ group, short }) => group === difference.group && short.join() === difference.short.join(),
-    );
+    const known = before.find((each) => isSameDifference(each, difference));
     const since = known?.since ?? (!last && difference.short.some(isPublished) ? -Infinity : at);
     return { ...difference, since, isLasting: at - since >= reportAfter };
   });
   return { processes, at, failures: 0, differences };
 }
 
-function isUndecided({ differences = [] }: ComparedCopies): boolean {
+/** A difference lasts only while the same copies are short. */
+export function isSameDifference(one: CopyDifference, other: CopyDifference): boolean {
+  return one.group === other.group && one.short.join() === other.short.join();
+}
+
+/** Copies seemed to differ, and the further reads neither confirmed that nor ruled it out. */
+export function isUndecided({ differences = [] }: ComparedCopies): boolean {
   return certainAmong(differences).length === 0 && differences.some(({ doubt }) => doubt === 'unconfirmed');
 }
 
