@@ -112,6 +112,24 @@ export type Objects = Readonly<Record<string, readonly KubeObject[]>>;
 
 /** Five guarded voters, some minutes after the incident began. */
 export async function objectsAfter(incident: string, said = 'It went wrong'): Promise<Objects> {
+  return objectsOnceDone((world) => incidents[incident]?.(world, said));
+}
+
+/** This is not among the incidents, because older releases call it healthy. */
+export async function objectsWithoutReadyPod(): Promise<Objects> {
+  const conditions = [{ type: 'Ready', status: 'False', lastTransitionTime: '2020-01-01T00:00:00Z' }];
+  const containerStatuses = [
+    { name: 'store', ready: false, state: { running: { startedAt: '2020-01-01T00:00:00Z' } } },
+  ];
+  return objectsOnceDone((world) => {
+    for (const name of all) {
+      const { status, ...rest } = pod(name);
+      world.apply({ ...rest, status: { ...(status as object), conditions, containerStatuses } });
+    }
+  });
+}
+
+async function objectsOnceDone(incident: (world: World) => unknown): Promise<Objects> {
   const world = World.healthy(guard);
   const reconcile = async (...pauses: readonly number[]) => {
     for (const pause of pauses) {
@@ -122,7 +140,7 @@ export async function objectsAfter(incident: string, said = 'It went wrong'): Pr
     }
   };
   await reconcile(0, 0);
-  await incidents[incident]?.(world, said);
+  await incident(world);
   await reconcile(0, 10_000, 61_000, 1000, 300_000, 1000);
   return Object.fromEntries(['raftclusters', 'statefulsets', 'pods'].map((plural) => [plural, world.kube.all(plural)]));
 }

@@ -44,6 +44,19 @@ const incidents = Object.keys(operator.incidents);
     });
   });
 
+  test('drops a Ready condition with the reason NoPodReady, and reads the rest of that status', async () => {
+    const objects = await operator.objectsWithoutReadyPod();
+    const { conditions = [], members, statefulSets } = statusIn(objects);
+    expect(conditions.find(({ type }) => type === 'Ready')?.reason).toBe('NoPodReady');
+    expect(released.decoder.decodeRaftCluster(objects['raftclusters']?.[0]).status).toMatchObject({
+      conditions: conditions.filter(({ type }) => type !== 'Ready'),
+      members: members?.map(({ id, verdict }) => ({ id, verdict })),
+      statefulSets,
+    });
+    const { json } = await released.plugin.statusOfRaftCluster(objects);
+    expect(JSON.parse(json)).toMatchObject({ voters: 5, liveVoters: 5 });
+  });
+
   test.each(incidents)('has a plugin that reads this operator if %s', async (incident) => {
     const objects = await operator.objectsAfter(incident);
     const [ours, theirs] = [
