@@ -24,6 +24,8 @@ export interface DataPolicy {
   readonly stopRisks: (pod: PodFacts, isVolatile: boolean, inputs: DataInputs) => readonly StopRisk[];
   /** What scaling the member's pod away would lose or make unreachable. Includes `removalRisk`. */
   readonly scaleDownRisk: (target: Target, inputs: DataInputs) => string | undefined;
+  /** Whether advice may suggest replacing a pod's volume. */
+  readonly allowsReplacement: boolean;
 
   // What a removal risks.
 

@@ -6,6 +6,7 @@ const nothing = () => undefined;
 export const logOnlyPolicy: DataPolicy = {
   needsShards: () => false,
   stopRisks: () => [],
+  allowsReplacement: true,
   scaleDownRisk: nothing,
   removalRisk: nothing,
   removalWarning: nothing,

@@ -30,6 +30,8 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
     },
     stopRisks: (_, isVolatile) =>
       isVolatile ? [{ of: ['shards'], message: 'The pod may hold the only copy of a shard.', isLasting: true }] : [],
+    // No other pod need have its shards, and an empty pod does not get them back.
+    allowsReplacement: false,
     scaleDownRisk: (target, inputs) =>
       removalRisk(target, effectOf, inputs) ??
       unlessEmpty(`Stopping ${labelOf(target)} could make data unavailable.`, target, inputs),

@@ -6,6 +6,7 @@ import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
 import { ownOnlySeed } from '../../assess/seeds.ts';
+import { dataPolicyOf } from '../../data/policies.ts';
 import { desiredPodsOf } from '../../model/observation.ts';
 import { crashLoop, nodeLost, unschedulable } from '../../model/pod-problem.ts';
 import type { Context } from '../../state/context.ts';
@@ -40,7 +41,7 @@ export function repairAdvice(pod: string, context: Context): Message | undefined
   if (ofContainer !== undefined)
     return sentences(ofContainer, revertAdvice(notRunning, context), withNewLimit(pod, context));
   if (!notRunning.isStuck) return undefined;
-  const condition = dataLossSigns[notRunning.reason];
+  const condition = dataPolicyOf(context).allowsReplacement ? dataLossSigns[notRunning.reason] : undefined;
   const steps = sentences(
     revertAdvice(notRunning, context),
     condition && replaceStep(pod, { condition }, context),
