@@ -1,13 +1,15 @@
 /**
  * The advice for causes that logs show. A log only chooses among steps: it removes some, and adds none that acts without checks of
- * its own. A step that deletes something keeps its condition.
+ * its own. Any other step that deletes something keeps its condition.
  */
 import { evidenceOf } from '../../api/advice/finding.ts';
 import { ranked } from '../../api/advice/ranking.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
+import { dataPolicyOf } from '../../membership/data/policies.ts';
 import type { LogCause } from '../../stores/common/log.ts';
+import { drivers } from '../../stores/drivers.ts';
 import { found, isEmpty } from '../report/findings.ts';
 import type { ReportFinding } from '../report/findings.ts';
 import type { Report } from '../report/report.ts';
@@ -71,10 +73,12 @@ function findingOf(first: Explained, pods: readonly string[], report: Report, vi
 function revised(
   finding: ReportFinding,
   { pod, cause, run }: Explained,
-  { members }: Report,
+  { members, store }: Report,
 ): readonly ReportFinding[] {
-  if (needsReplacement.has(cause)) return run.exit ? [withCertainReplacement(finding, pod)] : [finding];
-  if (!rulesOutReplacement.has(cause)) return [finding];
+  const { allowsReplacement } = dataPolicyOf(drivers[store]);
+  if (allowsReplacement && needsReplacement.has(cause))
+    return [run.exit ? withCertainReplacement(finding, pod) : finding];
+  if (!needsReplacement.has(cause) && !rulesOutReplacement.has(cause)) return [finding];
   const names = new Set([pod, ...members.flatMap((member) => (member.pod === pod ? [member.name, member.id] : []))]);
   const isAboutPod = finding.subjects.length > 0 && finding.subjects.every((each) => names.has(each));
   // An older operator's advice is only text.

@@ -5,12 +5,14 @@ import type { LogCause, LogFormat, Run } from '../../stores/common/log.ts';
 import { etcdLog } from '../../stores/etcd/log.ts';
 import { natsLog } from '../../stores/nats/log.ts';
 import { vaultLog } from '../../stores/vault/log.ts';
+import { weaviateLog } from '../../stores/weaviate/log.ts';
 
 /** Only for the stores whose errors were recorded from real servers (test/stores/logs). */
 export const logFormats: Readonly<Partial<Record<StoreType, LogFormat>>> = {
   Etcd: etcdLog,
   Nats: natsLog,
   Vault: vaultLog,
+  Weaviate: weaviateLog,
 };
 
 /** The limits of one request. A Go panic or a usage text takes up to 130 lines after the error. */

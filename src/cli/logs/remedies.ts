@@ -1,8 +1,10 @@
 /** What each cause in a log is called, and what to do about it. */
 import { step } from '../../api/advice/step.ts';
 import type { Step } from '../../api/advice/step.ts';
+import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
 import type { LogCause } from '../../stores/common/log.ts';
+import { drivers } from '../../stores/drivers.ts';
 import type { Report } from '../report/report.ts';
 import type { ContainerRun } from './containers.ts';
 
@@ -35,7 +37,7 @@ export const remedies: Readonly<Record<LogCause, Remedy>> = {
     steps: correct("Keep the volume, and write the member's ID to the script's file (member_id in Bitnami's image)"),
   },
   MemberRemoved: { shows: () => 'that its member was removed', steps: leftToOthers },
-  VolumeDamaged: { shows: () => 'damaged or outdated data', steps: leftToOthers },
+  VolumeDamaged: { shows: () => 'damaged or outdated data', steps: damageSteps },
   VolumeEmpty: { shows: () => 'an empty data directory', steps: leftToOthers },
   OtherCluster: {
     shows: () => 'a peer of another cluster',
@@ -64,6 +66,16 @@ export const remedies: Readonly<Record<LogCause, Remedy>> = {
     steps: check('Check the headless Service'),
   },
 };
+
+function damageSteps({ pods, run, report }: Affected): readonly Step[] {
+  if (dataPolicyOf(drivers[report.store]).allowsReplacement) return leftToOthers();
+  const lead =
+    'Keep the volume and back it up, because it may hold the only copy of a shard (docs/guides/replace-member.md#weaviate)';
+  return [
+    step({ kind: 'BackUpVolume', pods: [...pods] }, { lead }),
+    step(run.log, { lead: 'For the whole error, run' }),
+  ];
+}
 
 function check(lead: string): Remedy['steps'] {
   return ({ pods }) => [step({ kind: 'CheckPeers', pods }, { lead })];

@@ -113,3 +113,23 @@ export const flagRules = rulesFor(
 export function rulesFor(cause: LogCause, kind: LogRule['kind'], ...patterns: readonly RegExp[]): readonly LogRule[] {
   return patterns.map((pattern) => ({ cause, kind, pattern }));
 }
+
+/** For a log in JSON, where flag errors and Go's panics are plain lines. The first of `subjects` that an entry has follows its message. */
+export function jsonWords(...subjects: readonly string[]): LogFormat['wordsOf'] {
+  return (line) => {
+    const entry = entryOf(line);
+    if (!entry) return line;
+    const subject = subjects.flatMap((key) => entry.get(key)).find((value) => typeof value === 'string');
+    const [level, words] = [entry.get('level'), entry.get('msg')];
+    if (typeof level !== 'string' || typeof words !== 'string') return '';
+    return subject === undefined ? `${level} ${words}` : `${level} ${words}: ${subject}`;
+  };
+}
+
+function entryOf(line: string): ReadonlyMap<string, unknown> | undefined {
+  try {
+    return line.startsWith('{') ? new Map(Object.entries(Object(JSON.parse(line)))) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,9 +1,9 @@
-import { flagRules, rulesFor } from '../common/log.ts';
+import { flagRules, jsonWords, rulesFor } from '../common/log.ts';
 import type { LogFormat } from '../common/log.ts';
 
 /** etcd 3.5 to 3.7, with the default JSON log. */
 export const etcdLog: LogFormat = {
-  wordsOf,
+  wordsOf: jsonWords('error', 'environment-variable', 'initial-advertise-peer-urls', 'remote-peer-urls'),
   start: /^info Running: /,
   rules: [
     ...flagRules,
@@ -68,24 +68,3 @@ export const etcdLog: LogFormat = {
     ),
   ],
 };
-
-/** The first of these that an entry has says what its message is about. */
-const subjects = ['error', 'environment-variable', 'initial-advertise-peer-urls', 'remote-peer-urls'];
-
-/** Flag errors and Go's panics are not JSON. */
-function wordsOf(line: string): string {
-  const entry = entryOf(line);
-  if (!entry) return line;
-  const subject = subjects.flatMap((key) => entry.get(key)).find((value) => typeof value === 'string');
-  const [level, words] = [entry.get('level'), entry.get('msg')];
-  if (typeof level !== 'string' || typeof words !== 'string') return '';
-  return subject === undefined ? `${level} ${words}` : `${level} ${words}: ${subject}`;
-}
-
-function entryOf(line: string): ReadonlyMap<string, unknown> | undefined {
-  try {
-    return line.startsWith('{') ? new Map(Object.entries(Object(JSON.parse(line)))) : undefined;
-  } catch {
-    return undefined;
-  }
-}

@@ -1,7 +1,8 @@
 import { flagRules, rulesFor } from '../common/log.ts';
 import type { LogFormat } from '../common/log.ts';
 
-const routed = /^\[INF\] \S+ - rid:\d+ - Route connection created/;
+/** A server that starts logs its wait once more after the first routes, so a leader also ends it. */
+const routed = /^\[INF\] (?:\S+ - rid:\d+ - Route connection created|JetStream cluster new metadata leader)/;
 
 /** NATS 2.10 to 2.15. A server rejoins by itself on an empty volume, and before 2.14 also on a damaged one. */
 export const natsLog: LogFormat = {

@@ -52,7 +52,7 @@ function storeWith(recording: Recording, count = 1, replicas = 3): BrokenStore {
   return store;
 }
 
-async function printed(store: BrokenStore, kind: Kind, { log, end }: Recording, logOf = (_pod: string) => log) {
+async function printed(store: BrokenStore, kind: Kind, { type, log, end }: Recording, logOf = (_pod: string) => log) {
   const requests: (LogTail & { pod: string })[] = [];
   const read = async ({ name }: { name: string }, tail: LogTail) => {
     requests.push({ pod: name, ...tail });
@@ -63,7 +63,8 @@ async function printed(store: BrokenStore, kind: Kind, { log, end }: Recording, 
     'db',
     raftClusterSpec.parse({ store: { type: 'Etcd' }, members: [{ statefulSet: 'etcd' }] }),
   );
-  const before = store.reportOn(kind);
+  // Every store has the findings of etcd here, which offer a replacement.
+  const before = { ...store.reportOn(kind), store: type };
   const report = await withLogs(session, before, { snapshot: store.snapshot(), settings, via: undefined });
   const [brief, json, wide] = [screen({ isTTY: true, env: { NO_COLOR: '1', TERM: 'dumb' } }), screen(), screen()];
   brief.terminal.print(screenText(report, 0, (lines) => brief.terminal.fits(lines)));
@@ -122,17 +123,33 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
 });
 
 describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
+  test.each(['damaged-database', 'damaged-log'])(
+    '%s on Weaviate leads to a backup, and never to a replacement',
+    async (name) => {
+      const recording = recorded('weaviate-1.39.0', name);
+      const output = await printed(storeWith(recording), kind, recording);
+      expect(output.findings.find(({ cause }) => cause === 'VolumeDamaged')?.steps).toMatchObject([
+        { kind: 'BackUpVolume' },
+        { kind: 'ShowContainerLog' },
+      ]);
+      expect(output.nextStep?.cause).toBe('VolumeDamaged');
+      expect(output.all).not.toMatch(/--replace|raft replace|member remove|kubectl delete/);
+    },
+  );
+
   test.each([
     ['damaged-database', 'VolumeDamaged'],
     ['empty-volume', 'VolumeEmpty'],
     ['removed', 'MemberRemoved'],
-  ])('%s leads to the preview of a replacement, without a condition', async (name, cause) => {
+  ])('%s leads to the replace command, and only that has no condition', async (name, cause) => {
     const output = await printed(storeWith(etcd(name)), kind, etcd(name));
     expect(output.findings.map((each) => each.cause)).toContain(cause);
     expect(output.nextStep?.steps.map((each) => [each.kind, each.condition])).toEqual([['ReplaceMember', undefined]]);
     expect(output.all).not.toContain('If its log');
     const risky = output.findings.flatMap(({ steps }) => steps).filter(({ risk }) => risk !== 'Reads');
-    expect(risky.filter(({ condition }) => condition === undefined)).toEqual([]);
+    expect(risky.filter(({ condition }) => condition === undefined).map((each) => each.kind)).toEqual([
+      'ReplaceMember',
+    ]);
   });
 
   test('a blocked peer port is named beside peers that have run for long', async () => {

@@ -4,6 +4,10 @@ import type { LogCause } from '../../../src/stores/common/log.ts';
 const rows: readonly (readonly [RegExp, LogCause | undefined])[] = [
   [/\/(bad-|unknown-|missing-variable|flag-and-variable)/, 'BadSetting'],
   [/\/full-disk/, 'DiskFull'],
+  [/^weaviate.*\/damaged-(database|log)/, 'VolumeDamaged'],
+  [/^weaviate.*\/(blocked-restarted|unpublished)/, 'PeerUnreachable'],
+  // It rejoins by itself, runs on with a damaged shard, and has no cluster ID.
+  [/^weaviate/, undefined],
   // NATS waits for a leader without saying why.
   [/^nats.*\/removed-restarted/, undefined],
   [/\/removed/, 'MemberRemoved'],

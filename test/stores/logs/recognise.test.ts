@@ -21,7 +21,9 @@ describe.each([...Map.groupBy(recordings, ({ server }) => server)])('%s', (serve
     expect(Object.fromEntries(own.map((each) => [each.name, causeOf(each)?.cause]))).toEqual(
       Object.fromEntries(own.map(({ name }) => [name, expectedCause(server, name)])),
     );
-    expect(own.map(({ name }) => name)).toEqual(expect.arrayContaining(['healthy', 'restarted', 'unknown-flag']));
+    // The last recording of each of the recorder's cases.
+    const last = ['peer-removed', 'peer-of-other-cluster', 'full-disk-first-start', 'copy-of-deleted'];
+    expect(own.map(({ name }) => name)).toEqual(expect.arrayContaining(['healthy', 'unknown-flag', ...last]));
   });
 
   test('a quotation is short, and lacks the value of a bad setting', () => {
@@ -30,15 +32,18 @@ describe.each([...Map.groupBy(recordings, ({ server }) => server)])('%s', (serve
   });
 });
 
-test.each(['Etcd', 'Nats', 'Vault'] as const)('every version of %s is recorded, and every rule on one', (type) => {
-  const own = recordings.filter((each) => each.type === type);
-  const format = logFormats[type];
-  expect(new Set(own.map(({ server }) => server)).size).toBe(stores[type].versions.servers.length);
-  const unseen = format?.rules.filter((rule) =>
-    [...own, ...Object.values(replayed)].every((run) => matchesIn(run, { ...format, rules: [rule] }).length === 0),
-  );
-  expect(unseen?.map(({ pattern }) => pattern.source)).toEqual([]);
-});
+test.each(['Etcd', 'Nats', 'Vault', 'Weaviate'] as const)(
+  'every version of %s is recorded, and every rule on one',
+  (type) => {
+    const own = recordings.filter((each) => each.type === type);
+    const format = logFormats[type];
+    expect(new Set(own.map(({ server }) => server)).size).toBe(stores[type].versions.servers.length);
+    const unseen = format?.rules.filter((rule) =>
+      [...own, ...Object.values(replayed)].every((run) => matchesIn(run, { ...format, rules: [rule] }).length === 0),
+    );
+    expect(unseen?.map(({ pattern }) => pattern.source)).toEqual([]);
+  },
+);
 
 test.each(Object.entries(replayed))('%s is recognised in the log of a replayed incident', (cause, recording) => {
   expect(causeOf(recording)?.cause).toBe(cause);
@@ -115,6 +120,15 @@ test('a store that also has peers in its own namespace is no copy', () => {
   const copy = recorded('etcd-3.7', 'copy');
   const log = copy.log.replaceAll('etcd-0.etcd.original', 'etcd-0.etcd.demo');
   expect([causeOf(copy)?.cause, causeOf({ ...copy, log })?.cause]).toEqual(['OtherNamespace', 'VolumeDamaged']);
+});
+
+test.each([
+  ['bad-variable', 'could not load config: …parse RAFT_BOOTSTRAP_EXPECT as int'],
+  ['bad-syntax', 'could not load config: …error unmarshalling the yaml config file: …'],
+  ['full-disk-first-start', "modules didn't initialize: …write /data/modules.db: no space left on device"],
+  ['damaged-log', 'could not open cloud meta store: …invalid database'],
+])('the quotation of %s on Weaviate says what failed', (name, quotation) => {
+  expect(causeOf(recorded('weaviate-1.39.0', name))?.quotation).toBe(quotation);
 });
 
 test('the released nats-server puts its name before an error in its file', () => {

@@ -24,6 +24,7 @@ export function served(output: string, startedAt: number, query: URLSearchParams
 
 /** A process writes straight to its file, so only the line itself can tell when. Without a zone, the time is local. */
 function timeIn(line: string): number | undefined {
-  const [, date, time] = /^.{0,30}?(\d{4}[-/]\d\d[-/]\d\d)[T ]([\d:.]+(?:Z|[+-][\d:]+)?)/.exec(line) ?? [];
+  const [, date, time] =
+    /^(?:.{0,30}?|\{.*"time":")(\d{4}[-/]\d\d[-/]\d\d)[T ]([\d:.]+(?:Z|[+-][\d:]+)?)/.exec(line) ?? [];
   return Date.parse(`${date?.replaceAll('/', '-')}T${time}`) || undefined;
 }

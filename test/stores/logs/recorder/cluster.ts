@@ -35,7 +35,13 @@ export class Cluster {
     this.site = site;
     this.peers = original ?? this;
     this.members = [new Member(this, 0), new Member(this, 1), new Member(this, 2)];
-    appendFileSync(this.hosts, this.members.map(({ address, host }) => `${address}\t${host}\n`).join(''));
+    const records = this.members.map(({ address, host }) => `${address}\t${host} ${this.service}\n`);
+    appendFileSync(this.hosts, records.join(''));
+  }
+
+  /** The host name of its headless Service. */
+  get service(): string {
+    return `${this.site.server.name}.${this.namespace}.svc.cluster.local`;
   }
 
   get hosts(): string {
@@ -92,7 +98,7 @@ export class Member {
     this.cluster = cluster;
     this.name = `${server.name}-${ordinal}`;
     this.address = `127.1.${cluster.id}.${10 + ordinal}`;
-    this.host = `${this.name}.${server.name}.${cluster.namespace}.svc.cluster.local`;
+    this.host = `${this.name}.${cluster.service}`;
     this.folder = join(folder, cluster.namespace, this.name);
     this.volume = join(this.folder, 'data');
     mkdirSync(this.volume, { recursive: true });
@@ -107,7 +113,7 @@ export class Member {
   start(change: Change = {}): void {
     const { server, binary } = this.cluster.site;
     const pod = { POD_HOSTS: this.cluster.hosts, POD_ADDRESS: this.address, POD_REQUEST_LOG: '/dev/null' };
-    const env = { HOME: this.folder, ...pod, ...change.env };
+    const env = { HOME: this.folder, ...pod, ...server.environment?.(this, change), ...change.env };
     const args = [...server.prepare(this, change), ...(change.args ?? [])];
     const log = join(this.folder, `${++this.#runs}.log`);
     this.#process = new Managed({ name: this.host, file: binary, args, env, folder: this.folder, log });

@@ -17,13 +17,16 @@ const CONTROL = 3000;
 /** The member's log once it has exited, shows the expected cause, or has had the time to. */
 export async function keep(title: string, name: string, member: Member, meanwhile?: () => Promise<unknown>) {
   const expected = expectedCause(title, name);
-  const watchedUntil = Date.now() + CONTROL;
+  const { watchFor = CONTROL } = member.cluster.site.server;
+  const watchedUntil = Date.now() + watchFor;
   const read = async () => recordingOf(title, name, member);
   await waitUntil(name, patience(), async () => {
     if (member.process.over) return true;
-    const isFound = expected ? causeOf(await read())?.cause === expected : Date.now() >= watchedUntil;
+    const cause = causeOf(await read())?.cause;
+    // NATS logs one wait for routes at every start. The plugin ignores a pod that new, but `causeOf` does not.
+    const isFound = expected ? cause === expected : Date.now() >= watchedUntil && cause !== 'PeerUnreachable';
     // etcd names its peers before it fails because of them.
-    if (isFound && Date.now() >= watchedUntil - (expected === 'OtherNamespace' ? 0 : CONTROL)) return true;
+    if (isFound && Date.now() >= watchedUntil - (expected === 'OtherNamespace' ? 0 : watchFor)) return true;
     await Promise.allSettled([member.cluster.site.server.unseal?.(member), meanwhile?.()]);
     return false;
   }).catch(() => undefined);

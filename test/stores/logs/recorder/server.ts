@@ -21,8 +21,11 @@ export interface Server {
   readonly peerPort: number;
   /** Enough for a new member, as `mount` spells it. */
   readonly volumeSize: string;
+  /** Milliseconds for which a log that must show no cause is watched, if the server is slow to start. */
+  readonly watchFor?: number;
   /** Writes the configuration file, and returns the arguments. */
   prepare(member: Member, change: Change): readonly string[];
+  environment?(member: Member, change: Change): Readonly<Record<string, string>>;
   /** Does what a started server needs before it takes part. */
   unseal?(member: Member): Promise<void>;
   /** Throws unless the cluster has stored a value of this size. */
