@@ -8,29 +8,21 @@ import type { Verdict } from '../io/outcome.ts';
 import type { Line } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
-import { readBackup } from '../replace/run/kept-volumes.ts';
-import type { Backup } from '../replace/run/kept-volumes.ts';
-import { forUser, lossRefusal } from '../replace/plan/plan.ts';
-import { currentRecords, errorFor, preparePod, requirePermissions } from '../replace/prepare.ts';
-import type { PodPlan, Prepared } from '../replace/prepare.ts';
-import { readRecords } from '../replace/record.ts';
-import { Replacer } from '../replace/run/replacer.ts';
-import type { ReplacerOptions } from '../replace/run/replacer.ts';
-import { inOrder } from '../replace/request.ts';
+import { requireSameBasis } from '../replace/consent.ts';
+import { forUser } from '../replace/plan/plan.ts';
+import { prepare, refusalOf, requirePermissions } from '../replace/prepare.ts';
+import type { PlanFlags, PodPlan, Preparation } from '../replace/prepare.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
-import { firstPoll } from '../restart/first-poll.ts';
-import { leasesOf } from '../restart/lease.ts';
-import { Store } from '../restart/store.ts';
+import { inOrder } from '../replace/request.ts';
+import { readBackups } from '../replace/run/kept-volumes.ts';
+import type { Backup } from '../replace/run/kept-volumes.ts';
+import { Replacer } from '../replace/run/replacer.ts';
 
-export interface ReplaceFlags extends StoreFlags {
+export interface ReplaceFlags extends StoreFlags, PlanFlags {
   readonly pod: readonly string[];
   readonly yes?: true;
-  readonly dryRun?: true;
-  readonly acceptDataLoss?: true;
   readonly scriptJoins?: true;
-  readonly startOver?: true;
   readonly wait?: boolean;
-  readonly plan?: string;
   /** Milliseconds. Zero means no limit. */
   readonly timeout?: number;
 }
@@ -79,60 +71,43 @@ async function planAndRun(run: Run, targets: Targets): Promise<string> {
   const inspection = await inspectTarget(session, targets, flags);
   run.reach = (message) => forUser(message, { inspection });
   const request = { store: targetWords(targets, flags), pods: inOrder(flags.pod), scriptJoins: !!flags.scriptJoins };
-  const store = new Store(session, inspection, inspection.given.named, undefined);
-  const poll = await firstPoll(session, store, inspection.discovered.group[0].set.name);
-  const leases = leasesOf(session, poll.snapshot);
-  const stored = await readRecords(leases);
-  const found = { session, store, poll, request, records: stored };
-  const inputs = { ...found, records: await currentRecords(found, flags.startOver === true) };
-  const plans = await Promise.all(request.pods.map(async (pod) => preparePod(pod, inputs)));
-  report.plan = plans.map(({ pod, notes, losses, isForced }) => ({ pod, notes, losses, isForced }));
-
-  // A pod that an earlier run holds has to be released or replaced, whatever refuses now.
-  const mustGoOn = !flags.dryRun && plans.some(({ isHeld }) => isHeld);
-  const [first] = plans;
-  if (first?.objection && !mustGoOn) throw errorFor(first.pod, first.objection);
-  if (flags.plan !== undefined && !plans.every(({ ids }) => ids.includes(flags.plan ?? '')))
-    throw new Refusal('The state has changed. Run the preview again.');
-  const losses = plans.flatMap((plan) => plan.losses);
-  if (losses.length > 0 && !flags.acceptDataLoss && !mustGoOn) throw new Refusal(lossRefusal(losses));
-  if (!output) terminal.print(plans.flatMap(planLines));
-  await requirePermissions(
-    inputs,
-    plans.some(({ removesMember }) => removesMember),
-  );
-  if (flags.dryRun) {
-    const states = await Promise.all(leases.map(async (lease) => lease.read()));
-    if (states.some(({ isHeld }) => isHeld))
-      throw new Refusal('Another restart or replacement is running, or was killed.');
-    return 'Dry run: nothing was changed.';
-  }
+  const preparation = await prepare(session, inspection, request, flags);
+  report.plan = preparation.plans.map(({ pod, notes, losses, isForced }) => ({ pod, notes, losses, isForced }));
+  const refusal = refusalOf(preparation.plans, flags);
+  if (refusal) throw refusal;
+  if (!output) terminal.print(report.plan.flatMap(planLines));
+  await requirePermissions(session, preparation);
+  if (flags.dryRun) return dryRun(preparation);
   const names = request.pods.join(', ');
   if (!flags.yes) requireYes(await session.prompt?.(`Replace ${names} in namespace ${namespace}? [y/N] `));
-
-  const accepted = new Map(plans.map((plan) => [plan.pod, flags.acceptDataLoss ? plan : { ...plan, losses: [] }]));
-  await runUnderLeases(run, { ...inputs, leases, accepted }, async () => {
-    // Another run may have finished in the meantime, and its pods must not be replaced twice.
-    if (JSON.stringify(await readRecords(leases)) !== JSON.stringify(stored))
-      throw new Refusal('Another replacement ran after the plan was made. Nothing was changed.');
-  });
+  await runUnderLeases(run, preparation);
   return flags.wait === false ? `Done. Replaced ${names}.` : `Done. Replaced, live and caught up: ${names}.`;
 }
 
-async function runUnderLeases(
-  { session, flags, report, reach }: Run,
-  options: Pick<ReplacerOptions, 'store' | 'leases' | 'request' | 'records' | 'accepted'>,
-  check: () => Promise<void>,
-): Promise<void> {
+async function dryRun({ leases }: Preparation): Promise<string> {
+  const states = await Promise.all(leases.map(async (lease) => lease.read()));
+  if (states.some(({ isHeld }) => isHeld))
+    throw new Refusal('Another restart or replacement is running, or was killed.');
+  return 'Dry run: nothing was changed.';
+}
+
+async function runUnderLeases({ session, flags, report, reach }: Run, preparation: Preparation): Promise<void> {
   const { terminal, output, api, namespace } = session;
-  const log = (line: Message): void => (output ? terminal.note(reach(line)) : terminal.print([reach(line)]));
+  const { leases, plans, basis } = preparation;
   const interrupted = session.interruption?.() ?? new AbortController().signal;
-  const waits = flags.wait !== false;
-  const replacer = new Replacer({ ...options, session, waits, timeout: timeoutOf(flags), interrupted, log });
+  const replacer = new Replacer({
+    ...preparation,
+    session,
+    consent: new Map(plans.map((plan) => [plan.pod, flags.acceptDataLoss ? plan : { ...plan, losses: [] }])),
+    waits: flags.wait !== false,
+    timeout: timeoutOf(flags),
+    interrupted,
+    log: (line) => (output ? terminal.note(reach(line)) : terminal.print([reach(line)])),
+  });
   report.steps = replacer.steps;
   try {
-    for (const lease of options.leases) await lease.acquire(interrupted);
-    await check();
+    for (const lease of leases) await lease.acquire(interrupted);
+    await requireSameBasis(api, leases, basis);
     await replacer.run().catch((error: unknown) => {
       terminal.note('The replacement is not finished. Run the same command again to continue it.');
       throw error;
@@ -140,17 +115,13 @@ async function runUnderLeases(
   } catch (error) {
     throw interrupted.aborted && error === interrupted.reason ? new CommandError('Interrupted.') : error;
   } finally {
-    // A Lease that is not released expires, which makes the next run wait.
-    if (!replacer.isInDoubt) await Promise.allSettled(options.leases.map(async (lease) => lease.release(false)));
+    await replacer.release();
     report.replaced = [...replacer.replaced];
-    const backups = await Promise.allSettled(
-      replacer.keptVolumes.map(async (each) => readBackup(api, namespace, each)),
-    );
-    report.keptVolumes = backups.flatMap((each) => (each.status === 'fulfilled' ? (each.value ?? []) : []));
+    report.keptVolumes = await readBackups(api, namespace, replacer.keptVolumes);
   }
 }
 
-function planLines({ pod, notes, losses }: Prepared): readonly Line[] {
+function planLines({ pod, notes, losses }: PodPlan): readonly Line[] {
   return [`Plan for pod ${pod}:`, ...notes, ...losses.map((loss) => `May be lost: ${loss}`), ''];
 }
 

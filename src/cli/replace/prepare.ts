@@ -2,84 +2,134 @@
 import type { Message } from '../../api/advice/message.ts';
 import { text } from '../../api/advice/text.ts';
 import { persistentVolumeClaims, pods } from '../../kube/resource.ts';
+import type { Inspection } from '../inspect/inspect.ts';
 import { CommandError, Refusal } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
-import type { Poll, Store } from '../restart/store.ts';
-import { removalRefusal } from './run/execute.ts';
-import { isReplaced } from './run/next.ts';
-import { planFor } from './plan/plan.ts';
+import { firstPoll } from '../restart/first-poll.ts';
+import { leasesOf } from '../restart/lease.ts';
+import type { RestartLease } from '../restart/lease.ts';
+import { Store } from '../restart/store.ts';
+import type { Poll } from '../restart/store.ts';
+import type { Basis, Consent } from './consent.ts';
+import { lossRefusal, planFor } from './plan/plan.ts';
 import type { Plan } from './plan/plan.ts';
-import { refusalSummary } from './preview.ts';
 import type { Objection } from './plan/procedure.ts';
+import { refusalSummary } from './preview.ts';
+import { hasPod, readSubject } from './read/subject.ts';
+import type { Subject } from './read/subject.ts';
+import { readRecords } from './record.ts';
 import type { ReplacementRecord } from './record.ts';
 import type { Request } from './request.ts';
-import { hasPod, readSubject, workloadOf } from './read/subject.ts';
+import { removalRefusal } from './run/execute.ts';
+import { isReplaced } from './run/next.ts';
 
-/** An entry of `plan` in the JSON output. */
-export interface PodPlan {
-  readonly pod: string;
-  readonly notes: readonly Message[];
-  /** What needs `--accept-data-loss`. */
-  readonly losses: readonly string[];
-  readonly isForced: boolean;
+export interface PlanFlags {
+  readonly dryRun?: true;
+  readonly acceptDataLoss?: true;
+  readonly startOver?: true;
+  readonly plan?: string;
 }
 
-export interface Prepared extends PodPlan {
+/** An entry of `plan` in the JSON output. `losses` need `--accept-data-loss`. */
+export interface PodPlan extends Consent {
+  readonly pod: string;
+  readonly notes: readonly Message[];
+}
+
+interface Prepared extends PodPlan {
   /** The IDs that `--plan` accepts. */
   readonly ids: readonly string[];
-  readonly removesMember: boolean;
+  /** Absent if the old pod does not exist. */
+  readonly subject?: Subject;
   readonly objection?: Objection;
-  /** An earlier run has left the pod held, so this one has to go on or release it. */
-  readonly isHeld: boolean;
+  readonly removesMember?: boolean;
+}
+
+export interface Preparation {
+  readonly request: Request;
+  readonly store: Store;
+  readonly poll: Poll;
+  readonly leases: readonly RestartLease[];
+  /** Those that still count. */
+  readonly records: readonly ReplacementRecord[];
+  readonly plans: readonly Prepared[];
+  readonly basis: Basis;
 }
 
 interface Inputs {
   readonly session: Session;
-  readonly store: Store;
-  readonly poll: Poll;
+  readonly inspection: Inspection;
   readonly request: Request;
-  readonly records: readonly ReplacementRecord[];
 }
 
-/** Milliseconds after which a pod that got its new volume counts as a new case. */
+export async function prepare(
+  session: Session,
+  first: Inspection,
+  request: Request,
+  flags: PlanFlags,
+): Promise<Preparation> {
+  const store = new Store(session, first, first.given.named, undefined);
+  const poll = await firstPoll(session, store, first.discovered.group[0].set.name);
+  const inputs = { session, inspection: store.inspectionAt(poll), request };
+  const leases = leasesOf(session, poll.snapshot);
+  const stored = await readRecords(leases);
+  const records = await currentRecords(stored, inputs, flags);
+  const recordOf = (pod: string) => records.find((each) => each.pod === pod);
+  const plans = await Promise.all(request.pods.map(async (pod) => preparePod(pod, recordOf(pod), inputs)));
+  const basis = {
+    namespace: session.namespace,
+    records: stored,
+    pods: plans.flatMap(({ subject }) => subject?.pod ?? []),
+  };
+  return { request, store, poll, leases, records, plans, basis };
+}
+
+/** Milliseconds after which pods that all got their new volume count as a new case. */
 const recordLifetime = 3_600_000;
 
 /** Without the records that would make a new request look like an old one. */
-export async function currentRecords(inputs: Inputs, startsOver: boolean): Promise<readonly ReplacementRecord[]> {
-  const { session, store, poll, request, records } = inputs;
-  const areCurrent = await Promise.all(
-    records.map(async (record) => {
-      const isOld = startsOver || session.clock.now().wall - record.updatedAt > recordLifetime;
-      const isRequested = request.pods.includes(record.pod);
-      return !(isRequested && isOld && (await isReplaced(session.api, record, store.inspectionAt(poll))));
-    }),
+async function currentRecords(
+  stored: readonly ReplacementRecord[],
+  { session: { api, clock }, inspection, request }: Inputs,
+  { startOver, plan }: PlanFlags,
+): Promise<readonly ReplacementRecord[]> {
+  const requested = stored.filter(({ pod }) => request.pods.includes(pod));
+  const areReplaced = await Promise.all(requested.map(async (record) => isReplaced(api, record, inspection)));
+  const replaced = requested.filter((_, index) => areReplaced[index]);
+  const isExpired = requested.every(
+    (record) => replaced.includes(record) && clock.now().wall - record.updatedAt > recordLifetime,
   );
-  return records.filter((_, index) => areCurrent[index]);
+  // Another plan than the recorded one is from a later preview.
+  const isOver = (record: ReplacementRecord) =>
+    startOver === true || isExpired || (plan ?? record.plan) !== record.plan;
+  return stored.filter((record) => !(replaced.includes(record) && isOver(record)));
 }
 
-export async function preparePod(pod: string, { session, store, poll, request, records }: Inputs): Promise<Prepared> {
-  const inspection = store.inspectionAt(poll);
-  workloadOf(pod, inspection);
-  const record = records.find((each) => each.pod === pod);
+async function preparePod(pod: string, record: ReplacementRecord | undefined, inputs: Inputs): Promise<Prepared> {
+  const { session, inspection, request } = inputs;
+  const exists = hasPod(pod, inspection);
   const ids = record ? [record.plan] : [];
-  const empty = { pod, notes: [], losses: [], isForced: false, ids, removesMember: false, isHeld: false };
+  const empty = { pod, losses: [], isForced: false, ids };
   if (record && (await isReplaced(session.api, record, inspection)))
     return { ...empty, notes: ['An earlier run gave it a new volume. To replace it again, pass --start-over.'] };
   const isLater = pod !== request.pods[0];
-  if ((isLater || record) && !hasPod(pod, inspection))
+  if ((isLater || record) && !exists)
     return { ...empty, notes: ['The pod does not exist now, and is checked in its turn.'] };
   const subject = { ...(await readSubject(session, inspection, pod, request, record)), staysStopped: isLater };
-  const known = { ...empty, isForced: subject.isStranded, isHeld: subject.isHeld };
+  const known = { ...empty, subject, isForced: subject.isStranded };
+  const held = subject.isHeld
+    ? ['An earlier run holds this pod. This one replaces it, or releases it if it is needed.']
+    : [];
   const plan = planFor(subject);
   if ('verdict' in plan) {
     const losses = [...(record?.losses ?? []), ...subject.volumes.unkept];
-    return { ...known, losses, notes: [text`Not yet: ${plan.message}`], objection: plan };
+    return { ...known, losses, notes: [...held, text`Not yet: ${plan.message}`], objection: plan };
   }
   const isSamePlan = record?.podUid === subject.pod.uid && plan.losses.every((loss) => record.losses.includes(loss));
   return {
     ...known,
-    notes: [...plan.notes, describeSteps(plan, subject.volumes.data.length)],
+    notes: [...held, ...plan.notes, describeSteps(plan, subject.volumes.data.length)],
     losses: [...plan.losses, ...plan.unkept],
     ids: isSamePlan ? [...ids, plan.id] : [plan.id],
     removesMember: plan.procedure.removal !== undefined,
@@ -96,18 +146,33 @@ function describeSteps({ procedure: { removal } }: Plan, pvcs: number): string {
   return `Steps: ${steps.filter((each) => each !== false).join(', ')}.`;
 }
 
-export function errorFor(pod: string, objection: Objection): CommandError {
-  const message = text`${refusalSummary(pod, objection)} ${objection.message}`;
-  return objection.verdict === 'findings' ? new Refusal(message) : new CommandError(message);
+/** Why the run must not start. One that follows an unfinished run starts anyway, because only it can roll that back. */
+export function refusalOf(plans: readonly Prepared[], flags: PlanFlags): CommandError | undefined {
+  const isUnfinished = ({ subject }: Prepared) =>
+    subject !== undefined &&
+    (subject.isHeld || (subject.pod.terminating && subject.record?.podUid === subject.pod.uid));
+  const mustStart = !flags.dryRun && plans.some(isUnfinished);
+  const [first] = plans;
+  if (first?.objection && !mustStart) {
+    const message = text`${refusalSummary(first.pod, first.objection)} ${first.objection.message}`;
+    return first.objection.verdict === 'findings' ? new Refusal(message) : new CommandError(message);
+  }
+  const { plan } = flags;
+  if (plan !== undefined && !plans.every(({ ids }) => ids.includes(plan)))
+    return new Refusal('The state has changed. Run the preview again.');
+  const losses = plans.flatMap((each) => each.losses);
+  return losses.length > 0 && !flags.acceptDataLoss && !mustStart ? new Refusal(lossRefusal(losses)) : undefined;
 }
 
 /** A missing permission must not show only after the pod has stopped. */
-export async function requirePermissions({ session, store, poll }: Inputs, removesMember: boolean): Promise<void> {
-  const { api, namespace } = session;
+export async function requirePermissions(
+  { api, namespace }: Session,
+  { store, poll, plans }: Preparation,
+): Promise<void> {
   for (const resource of [pods, persistentVolumeClaims])
     for (const verb of ['patch', 'delete'])
       if (!(await api.allows({ verb, resource, namespace }))) throw new Forbidden({ verb, resource, namespace });
-  if (!removesMember) return;
+  if (!plans.some(({ removesMember }) => removesMember)) return;
   const { kind } = (await store.onLeader(poll, async (node, driver) => driver.mayRemove(node))) ?? {};
   if (kind === 'unauthorized' || kind === 'forbidden' || kind === 'unsupported') throw removalRefusal(kind, poll);
 }

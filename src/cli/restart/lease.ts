@@ -88,17 +88,20 @@ export class RestartLease {
     await this.#hold(await this.#own(), { [replacementsAnnotation]: records });
   }
 
-  /** Deletes the Lease, unless it has progress to keep. `isFinished` ends the progress of a restart. */
-  async release(isFinished: boolean): Promise<void> {
+  /**
+   * Deletes the Lease, unless it has progress to keep. `isFinished` ends the progress of a restart. `records` are as for
+   * `recordReplacements`, and by default stay as they are.
+   */
+  async release(isFinished: boolean, records?: string | null): Promise<void> {
     const { api } = this.#session;
     const lease = await this.#find();
     if (!lease || holderOf(lease) !== this.#holder) return;
     const { uid, resourceVersion, annotations = {} } = lease.metadata;
     const hasRestart = !isFinished && annotations[progressAnnotation] !== undefined;
-    if (!hasRestart && annotations[replacementsAnnotation] === undefined)
-      return api.delete(leases, { ...this.#key, uid });
+    const replacements = records === undefined ? (annotations[replacementsAnnotation] ?? null) : records;
+    if (!hasRestart && replacements === null) return api.delete(leases, { ...this.#key, uid });
     const ended = isFinished ? { [progressAnnotation]: null, [timeAnnotation]: null } : {};
-    const metadata = { resourceVersion, annotations: ended };
+    const metadata = { resourceVersion, annotations: { ...ended, [replacementsAnnotation]: replacements } };
     await api.patch(leases, this.#key, { metadata, spec: { holderIdentity: null } });
   }
 

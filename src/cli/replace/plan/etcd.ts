@@ -18,6 +18,9 @@ import { inOrder, requestStep } from '../request.ts';
 import type { Request } from '../request.ts';
 import type { Subject } from '../read/subject.ts';
 
+const peerListEdits =
+  'The peer list must name exactly the members and the next pod, so the command stops for each edit of that list.';
+
 export function etcdProcedure(subject: Subject): Procedure | Objection {
   const { pod, members, workload, cluster, record, request, isLive } = subject;
   const hasFixedPeers = workload.set.startup?.kind === 'joinsFixedPeers';
@@ -34,12 +37,13 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
   const changes = { removal, alarm: cluster.context.state.leader?.view.alarms && old };
   if (!hasFixedPeers)
     return { ...changes, notes: [sentences('The start script adds the empty pod as a new member.', blocker)] };
+  const edits = downVoters(cluster).some((voter) => !members.includes(voter)) ? [peerListEdits] : [];
   if (!managesLearner(workload.set, subject.operator))
-    return { ...changes, notes: ['The operator adds the empty pod as a learner, and promotes it.'] };
+    return { ...changes, notes: ['The operator adds the empty pod as a learner, and promotes it.', ...edits] };
   const added = members.find(({ neverRan }) => neverRan === true);
   if (added?.suffrage === 'Voter')
     return { ...changes, notes: ['The empty pod starts as the member that was added for it.'] };
-  const notes = ['The empty pod is added as a learner, and promoted once it has caught up.'];
+  const notes = ['The empty pod is added as a learner, and promoted once it has caught up.', ...edits];
   if (added) return { ...changes, notes };
   const { raft, settings } = cluster.context;
   const learner =

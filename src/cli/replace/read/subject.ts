@@ -77,9 +77,11 @@ export async function readSubject(
   const pod = snapshot.pods.get(name);
   if (!pod || !hasPod(name, inspection)) throw missingPod(name, workload);
   const sets = [...snapshot.sets.keys()];
+  const stopped = pod.terminating && record?.podUid === pod.uid ? record : undefined;
   const [object, volumes, isNodeDown, raftClusters, operator, replicaPlacement, removed] = await Promise.all([
     findPod(api, namespace, name),
-    readVolumes(api, workload, pod),
+    // The PVC of an unscheduled pod is deleted at once, and the controller creates the new one while that pod is still held.
+    readVolumes(api, workload, pod, stopped?.pvcUids),
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
     raftClustersNear(api, namespace, sets),
     readOperator(api, snapshot),
@@ -104,7 +106,7 @@ export async function readSubject(
     isStranded,
     isHeld: isHeld(object),
     hasStopped: pod.terminating && (isStranded || object.metadata.deletionGracePeriodSeconds === 0),
-    wasStopped: pod.terminating && isHeld(object) && record?.podUid === pod.uid && record.wasLive,
+    wasStopped: isHeld(object) && stopped?.wasLive === true,
     removed,
     request,
     record,

@@ -23,9 +23,9 @@ export interface DataPvc {
   readonly uid: string;
   readonly resourceVersion: string;
   readonly isDeleting: boolean;
-  /** The PersistentVolume that it is bound to. Absent if there is none, or the user may not keep it. */
+  /** The PersistentVolume that it is bound to. Absent if there is none, or it cannot be kept. */
   readonly volume?: KeptVolume;
-  /** Why the user may not keep it. */
+  /** Why it cannot be kept. */
   readonly unkept?: string;
   /** The storage class of its successor, if that is another. */
   readonly nextClass?: string;
@@ -40,7 +40,13 @@ export interface KeptVolume {
 
 const unknown = { data: [], others: [], unkept: [] };
 
-export async function readVolumes(api: Api, workload: Workload, { name: pod, hasNeverRun }: Pod): Promise<Volumes> {
+/** With `only`, a PVC that has another UID is left out. */
+export async function readVolumes(
+  api: Api,
+  workload: Workload,
+  { name: pod, hasNeverRun }: Pod,
+  only?: readonly string[],
+): Promise<Volumes> {
   const { set } = workload;
   const { namespace } = set;
   const holders = dataVolumesOf(workload, await configuredDataDirectory(api, workload, workload.podSpec));
@@ -64,7 +70,7 @@ export async function readVolumes(api: Api, workload: Workload, { name: pod, has
   const reads = claims.map(async (claim): Promise<readonly DataPvc[]> => {
     const name = `${claim}-${pod}`;
     const pvc = await api.find(persistentVolumeClaims, { namespace, name });
-    if (!pvc) return [];
+    if (!pvc || only?.includes(pvc.metadata.uid) === false) return [];
     const nextClass = textAt(specOf(claim), 'storageClassName');
     const isMove = nextClass !== undefined && nextClass !== textAt(pvc, 'spec', 'storageClassName');
     const { uid, resourceVersion, deletionTimestamp } = pvc.metadata;
@@ -106,6 +112,8 @@ async function boundVolume(api: Api, name: string | undefined): Promise<Pick<Dat
   try {
     const found = await api.find(persistentVolumes, { name });
     if (!found) return {};
+    if (found.metadata.deletionTimestamp !== undefined)
+      return { unkept: `PersistentVolume ${name} is being deleted, so it cannot be kept as a backup.` };
     const policy = textAt(found, 'spec', 'persistentVolumeReclaimPolicy') ?? 'Delete';
     const mayKeep = policy === 'Retain' || (await api.allows({ verb: 'patch', resource: persistentVolumes, name }));
     return mayKeep ? { volume: { name, uid: found.metadata.uid, policy } } : { unkept: unkept('patch') };

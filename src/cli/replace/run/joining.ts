@@ -59,6 +59,9 @@ export function nextJoiningStep(joining: Joining): Action | Wait | NeedsUser | u
   const blocker = hasQuorum && traits.joining && !member ? blockingVoter(cluster, request) : undefined;
   const task = blocker ?? (hasQuorum ? unsealing(joining) : undefined);
   if (task !== undefined) return { kind: 'NeedsUser', message: task };
+  // The old pod can vanish before its learner is added, as when its node is deleted.
+  if (hasQuorum && !member && record.peerUrl !== undefined && managesLearner(set, poll.operator))
+    return { kind: 'AddLearner', peerUrl: record.peerUrl };
   const state = 'message' in next ? explain(next.message, cluster) : undefined;
   return { kind: 'Wait', message: sentences(state, whyAwaited(pod, poll, isOverdue)) };
 }

@@ -25,8 +25,17 @@ export interface Backup<Words = string> {
 
 const bare = { lead: '', form: 'bare', tail: '' } as const;
 
-/** Undefined if the volume no longer exists. */
-export async function readBackup(api: Api, namespace: string, volume: string): Promise<Backup<Message> | undefined> {
+/** Leaves out a volume that no longer exists or cannot be read. The plan has named it. */
+export async function readBackups(
+  api: Api,
+  namespace: string,
+  volumes: readonly string[],
+): Promise<readonly Backup<Message>[]> {
+  const results = await Promise.allSettled(volumes.map(async (volume) => readBackup(api, namespace, volume)));
+  return results.flatMap((result) => (result.status === 'fulfilled' ? (result.value ?? []) : []));
+}
+
+async function readBackup(api: Api, namespace: string, volume: string): Promise<Backup<Message> | undefined> {
   const found = await api.find(persistentVolumes, { name: volume });
   if (!found) return undefined;
   const { claimRef, storageClassName = '', accessModes = [], capacity } = found.spec ?? {};

@@ -1,6 +1,7 @@
 /** Reads what one pod's replacement depends on, and chooses its next step. */
 import { persistentVolumeClaims } from '../../../kube/resource.ts';
 import { podOfMember } from '../../../membership/model/identity.ts';
+import { asRollout } from '../../../membership/plan/disruption/restart/restart.ts';
 import { showsContact } from '../../../membership/state/signs-of-life.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
@@ -76,8 +77,8 @@ async function planned(
 async function clearTheWay(pod: string, round: Round): Promise<Next | undefined> {
   const { poll, inspection, request } = round;
   const { settings, traits, state } = inspection.context;
-  if (!traits.joining || !state.committed) return undefined;
   const later = request.pods.slice(request.pods.indexOf(pod) + 1);
+  if (!traits.joining || later.length === 0 || !hasQuorum(poll)) return undefined;
   for (const { id, name } of downVoters(poll.cluster)) {
     const other = later.find((each) => each === podOfMember(name, settings));
     if (other === undefined) continue;
@@ -89,6 +90,12 @@ async function clearTheWay(pod: string, round: Round): Promise<Next | undefined>
       return { pod: other, step: { kind: 'RemoveMember', member: id } };
   }
   return undefined;
+}
+
+/** A committed configuration alone may be that of a stray cluster. */
+function hasQuorum({ cluster, operator }: Poll): boolean {
+  const restart = { selected: new Set<string>(), operator, failingSince: undefined, now: cluster.context.now };
+  return asRollout(cluster, restart).desiredBudget !== undefined;
 }
 
 /** Whether the pod, the PVCs and the member of the record are all gone, or about to be. */

@@ -68,12 +68,12 @@ function transfer({ pod, cluster }: Subject): Action | undefined {
 function recordFor(subject: Subject, plan: Plan): Omit<ReplacementRecord, 'updatedAt'> {
   const { pod, members, volumes, record } = subject;
   const member = plan.procedure.removal ?? record?.member;
-  const peerUrl = members[0]?.peerUrl ?? record?.peerUrl;
+  const peerUrl = members[0]?.peerUrl ?? record?.peerUrl ?? plan.procedure.learner;
   const kept = volumes.data.flatMap(({ volume }) => volume?.name ?? []);
   return {
     pod: pod.name,
     podUid: pod.uid,
-    pvcUids: volumes.data.map(({ uid }) => uid),
+    pvcUids: pod.terminating && record?.podUid === pod.uid ? record.pvcUids : volumes.data.map(({ uid }) => uid),
     volumes: [...new Set([...(record?.volumes ?? []), ...kept])],
     ...(member !== undefined && { member }),
     ...(peerUrl !== undefined && { peerUrl }),

@@ -1,0 +1,53 @@
+import { ordinalIn } from '../../../membership/views/responses.ts';
+import type { RestartLease } from '../../restart/lease.ts';
+import type { ReplacementRecord } from '../record.ts';
+
+/** The records of a run, each in the Lease of its pod's StatefulSet. */
+export class Journal {
+  readonly #leases: readonly RestartLease[];
+  #records: ReadonlyMap<string, ReplacementRecord>;
+
+  constructor(leases: readonly RestartLease[], records: readonly ReplacementRecord[]) {
+    this.#leases = leases;
+    this.#records = new Map(records.map((record) => [record.pod, record]));
+  }
+
+  /** By pod name. */
+  get records(): ReadonlyMap<string, ReplacementRecord> {
+    return this.#records;
+  }
+
+  /** Throws `Refusal` if a Lease was lost. So does `save`. */
+  async renew(): Promise<void> {
+    await Promise.all(this.#leases.map(async (lease) => lease.renew()));
+  }
+
+  /** The record counts only once the Lease has it, so that no step rests on one that the next run would lack. */
+  async save(record: ReplacementRecord): Promise<void> {
+    const records = new Map(this.#records).set(record.pod, record);
+    for (const lease of this.#leases.filter((each) => isOf(each, record.pod)))
+      await lease.recordReplacements(jsonFor(lease, [...records.values()]));
+    this.#records = records;
+  }
+
+  /**
+   * Drops the records of the `finished` pods in the same write. A run that was killed between two writes would look like none,
+   * and the next one would replace those pods again. A Lease that is not released expires.
+   */
+  async release(finished: readonly string[]): Promise<void> {
+    const others = [...this.#records.values()].filter(({ pod }) => !finished.includes(pod));
+    const releases = this.#leases.map(async (lease) =>
+      lease.release(false, finished.some((pod) => isOf(lease, pod)) ? jsonFor(lease, others) : undefined),
+    );
+    await Promise.allSettled(releases);
+  }
+}
+
+function jsonFor(lease: RestartLease, records: readonly ReplacementRecord[]): string | null {
+  const own = records.filter(({ pod }) => isOf(lease, pod));
+  return own.length > 0 ? JSON.stringify(own) : null;
+}
+
+function isOf({ set }: RestartLease, pod: string): boolean {
+  return ordinalIn(set.name, pod) !== undefined;
+}
