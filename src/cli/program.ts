@@ -9,6 +9,8 @@ import {
   parseChoice,
   parseCount,
   parseName,
+  parsePod,
+  parsePods,
   parseSecret,
   parseTargets,
   parseTimeout,
@@ -192,15 +194,6 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     host.terminal.error(messageOf(error));
     return exitCodes.unknown;
   }
-}
-
-function parsePod(text: string): string {
-  return parseName(text.replace(/^pods?\//, ''), 'pod');
-}
-
-/** For a flag that may be repeated, or list several pods. */
-function parsePods(text: string, earlier: readonly string[] = []): readonly string[] {
-  return [...new Set([...earlier, ...text.split(',').map((each) => parsePod(each.trim()))])];
 }
 
 /** The flags that take no value. */

@@ -156,3 +156,12 @@ function withFlags(words: string): string {
 export function timeoutOf({ timeout = 1_800_000 }: { readonly timeout?: number }): number {
   return timeout === 0 ? Infinity : timeout;
 }
+
+export function parsePod(text: string): string {
+  return parseName(text.replace(/^pods?\//, ''), 'pod');
+}
+
+/** For a flag that may be repeated, or list several pods. */
+export function parsePods(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...new Set([...earlier, ...text.split(',').map((each) => parsePod(each.trim()))])];
+}

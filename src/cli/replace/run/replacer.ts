@@ -219,7 +219,8 @@ export class Replacer {
       // This fails if another run has taken over.
       await (record ? this.#journal.save({ ...record, updatedAt: clock.now().wall }) : this.#journal.renew());
       const result = await rollBack(api, { namespace, pod, pvcs, pvcUids, cannotReturn: this.#cannotReturn.has(pod) });
-      if (result === 'released') log(`Released pod ${pod}, which restarts on its old volume.`);
+      const fate = subject?.isStranded === true ? 'keeps' : 'restarts on';
+      if (result === 'released') log(`Released pod ${pod}, which ${fate} its old volume.`);
       if (result === 'stopped') log(`Pod ${pod} stays stopped (finalizer ${holdFinalizer}) until you continue.`);
     } catch (error) {
       log(text`Pod ${pod} may stay stopped (finalizer ${holdFinalizer}) until you continue. ${messageOf(error)}`);
