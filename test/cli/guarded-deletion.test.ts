@@ -49,8 +49,12 @@ class Server {
   }
 }
 
-test('overrides the deletion guard', async () => {
+test.each([
+  ['names the annotation', `annotate it with ${allowDeletionKey}=true`],
+  ['is cut before that', "ValidatingAdmissionPolicy 'raftcluster-deletion-guard-pvcs' denied request: PVC data-db-0"],
+])('overrides the deletion guard, whose denial %s', async (_, denial) => {
   const server = new Server();
+  server.denial = denial;
   await server.run();
   expect(server.isDeleted).toBe(true);
 });

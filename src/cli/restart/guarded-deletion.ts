@@ -1,6 +1,6 @@
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
-import { allowDeletionKey } from '../../api/deletion-guard.ts';
+import { allowDeletionKey, deletionPolicyNames } from '../../api/deletion-guard.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, pods } from '../../kube/resource.ts';
@@ -26,9 +26,15 @@ export async function deleteGuarded(api: Api, kind: Kind, target: Target): Promi
   try {
     await api.delete(resources[kind], { namespace, name, uid, resourceVersion });
   } catch (error) {
-    if (!(error instanceof Forbidden && error.message.includes(allowDeletionKey))) throw error;
+    if (!isGuardDenial(error)) throw error;
     await deleteWithOverride(api, kind, target);
   }
+}
+
+/** A long denial is cut before it names the annotation, but it starts with the name of its policy. */
+function isGuardDenial(error: unknown): boolean {
+  const signs = [deletionPolicyNames.volumes[0], ...deletionPolicyNames.pods, allowDeletionKey];
+  return error instanceof Forbidden && signs.some((sign) => error.message.includes(sign));
 }
 
 async function deleteWithOverride(api: Api, kind: Kind, target: Target): Promise<void> {
