@@ -1,4 +1,4 @@
-/** The last lines of pods in the failure matrix and its incidents, by their causes. Paths are those of the charts. */
+/** The last lines of pods in the failure matrix, its incidents and test/e2e/bitnami, by their causes. Paths are those of the charts. */
 import type { Recording } from './recordings.ts';
 
 const end = Date.UTC(2027, 0);
@@ -22,6 +22,24 @@ export const replayed = {
     log: logOf('Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax), expecting ID in Hex'),
     end,
     exitCode: 128,
+  },
+  MemberRemoved: {
+    type: 'Etcd',
+    server: 'etcd-3.5',
+    name: 'bitnami-removed-by-hook',
+    pod: 'etcd-1',
+    log: logOf('Error: etcdserver: member not found'),
+    end,
+    exitCode: 1,
+  },
+  VolumeEmpty: {
+    type: 'Etcd',
+    server: 'etcd-3.5',
+    name: 'bitnami-deleted-pvc',
+    pod: 'etcd-1',
+    log: logOf('Error: etcdserver: Peer URLs already exists'),
+    end,
+    exitCode: 1,
   },
   VolumeUnwritable: {
     type: 'Vault',
