@@ -24,7 +24,7 @@ const cases: Readonly<Record<string, Case>> = {
   'chart 10 as installed, a member that its hook removed': {
     chart: 10,
     fail: async (release) => release.loseReceipt('arc-1'),
-    repair: async (user) => user.replacesAfterUpgrade('arc-1'),
+    repair: async (user) => user.replacesAfterUpgrade('arc-1', 'its member was removed'),
   },
   'chart 9, a deleted PVC and a script that waits': {
     chart: 9,
@@ -37,14 +37,14 @@ const cases: Readonly<Record<string, Case>> = {
     isUpgraded: true,
     operator: 'observing',
     fail: async (release) => release.deletePvc('arc-0'),
-    repair: async (user) => user.replaces('arc-0'),
+    repair: async (user) => user.replaces('arc-0', 'an empty data directory'),
   },
   'chart 8 of Milvus as installed, a corrupt database, with every guard': {
     chart: 8,
     isMilvus: true,
     operator: 'with every guard',
     fail: async (release) => release.corrupt('arc-1'),
-    repair: async (user) => user.replacesAfterUpgrade('arc-1'),
+    repair: async (user) => user.replacesAfterUpgrade('arc-1', 'damaged or outdated data'),
   },
   'chart 12, a corrupt database': {
     chart: 12,
@@ -135,8 +135,9 @@ async function manage(scene: Scene, { store }: BitnamiRelease, how: Case['operat
   scene.removesByHand(...ids(3));
 }
 
-function replacementOf(pod: string): RegExp {
-  return new RegExp(`(kubectl raft replace [^\`\\n]*--pod=${pod})`);
+/** The command, after the `cause` that the screen has to give. */
+function replacementOf(pod: string, cause = ''): RegExp {
+  return new RegExp(`${cause}[^]*?(kubectl raft replace [^\`\\n]*--pod=${pod})`);
 }
 
 const status = 'kubectl raft status sts/arc';
@@ -161,15 +162,15 @@ class User {
     return new User(release, { ...userEnvironment(bed, await pluginOf(scene)), KUBECONFIG });
   }
 
-  async replaces(pod: string): Promise<void> {
-    const [command] = await this.reads(replacementOf(pod));
+  async replaces(pod: string, cause?: string): Promise<void> {
+    const [command] = await this.reads(replacementOf(pod, cause));
     await this.runsReplace(command);
   }
 
   /** The refusal names the chart values. They restart no live voter. */
-  async replacesAfterUpgrade(pod: string): Promise<void> {
+  async replacesAfterUpgrade(pod: string, cause: string): Promise<void> {
     const { store } = this.#release;
-    const [command] = await this.reads(replacementOf(pod));
+    const [command] = await this.reads(replacementOf(pod, cause));
     const [named = ''] = await this.isRefused(command, /second cluster\. First set (.*) in the Helm values/);
     const values = [...named.matchAll(/`([\w.]+)=(\w+)`/g)].map(([, key = '', value = '']) => [key, value] as const);
     const others = ids(3).filter((each) => each !== pod);
@@ -183,11 +184,11 @@ class User {
 
   /** The groups of `pattern`, once the first screen has it. */
   async reads(pattern: RegExp): Promise<readonly string[]> {
-    return this.#until(status, 1, pattern);
+    return this.#until(status, 'fails', pattern);
   }
 
   async isRefused(command: string | undefined, pattern: RegExp): Promise<readonly string[]> {
-    return this.#until(`${command} --yes`, undefined, pattern);
+    return this.#until(`${command} --yes`, 'fails', pattern);
   }
 
   async runs(command = 'false'): Promise<void> {
@@ -202,7 +203,7 @@ class User {
   }
 
   async seesHealth(): Promise<void> {
-    await this.#until(status, 0, /Healthy/);
+    await this.#until(status, 'succeeds', /Healthy/);
   }
 
   /** On a busy machine, an election can make the command refuse before it has changed anything. */
@@ -214,11 +215,10 @@ class User {
     });
   }
 
-  /** Without `expected`, any failure will do. */
-  async #until(command: string, expected: number | undefined, pattern: RegExp): Promise<readonly string[]> {
+  async #until(command: string, expected: 'succeeds' | 'fails', pattern: RegExp): Promise<readonly string[]> {
     return waitUntil(`${pattern} from \`${command}\``, waitOptions, async () => {
       const { code, output } = await this.#run(command);
-      const found = (expected === undefined ? code !== 0 : code === expected) && pattern.exec(output);
+      const found = (code === 0 ? 'succeeds' : 'fails') === expected && pattern.exec(output);
       if (found) return found.slice(1);
       throw new Error(`exit status ${code}:\n${output}`);
     });
