@@ -141,7 +141,8 @@ export async function withLeader<T>(
   leader: string,
   change: (node: AdminNode, driver: StoreDriver) => Promise<T>,
 ): Promise<T | undefined> {
-  const http = createTunnelClient(query.tunnels, tlsOf(query));
+  // A change is sent once. The response to a second request would hide that the first may still take effect.
+  const http = createTunnelClient(query.tunnels, tlsOf(query), false);
   const sending: HttpClient = {
     send: async (request) => http.send(request),
     sendNow: async (request, mayStillSend) => (mayStillSend() ? http.send(request) : { notSent: 'tooLate' }),

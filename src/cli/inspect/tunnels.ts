@@ -78,9 +78,12 @@ export class Tunnels {
 /** Milliseconds for a TLS handshake through a tunnel. */
 const connectTimeout = 10_000;
 
-/** The operator's HTTP client over port forwarding. Its `sendNow`, which carries every change to a store, sends nothing. */
-export function createTunnelClient(tunnels: Tunnels, tls: TlsOptions | undefined): HttpClient {
-  const options = { ...(tls && { tls }), connections: 1, connectTimeout, forPolls: true };
+/**
+ * The operator's HTTP client over port forwarding. Its `sendNow`, which carries every change to a store, sends nothing.
+ * With `forPolls`, `send` repeats a request whose connection was reset.
+ */
+export function createTunnelClient(tunnels: Tunnels, tls: TlsOptions | undefined, forPolls = true): HttpClient {
+  const options = { ...(tls && { tls }), connections: 1, connectTimeout, forPolls };
   const client = createHttpClient(options, new TunnelPool(tunnels));
   return {
     send: async (request) => client.send({ ...request, isTunnelled: true }),
