@@ -75,13 +75,15 @@ export async function withoutOperator(scene: Scene): Promise<void> {
   expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
 }
 
-/** Of the three old volumes, the user gets one back and deletes another. */
+/** Of the three old volumes, the user gets one back and deletes the others. The last one was retained anyway. */
 export async function everyPodMoves(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
   const { admin, volumes } = site;
   await underWrites(site, async () => {
     await site.changeStorageClass();
     await site.store.leadBy('arc-1');
+    const retain = '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}';
+    await new Guard(scene).kubectl('patch', `pv/${(await volumes.pvcOf('arc-2')).spec.volumeName}`, '-p', retain);
     const outputs: string[] = [];
     for (const pod of ['arc-1', 'arc-0', 'arc-2']) {
       outputs.push(await site.replace(pod, `kubectl raft replace sts/arc --pod=${pod}`));
@@ -90,10 +92,12 @@ export async function everyPodMoves(scene: Scene): Promise<void> {
     }
     await site.expectWhole('arc-2');
 
-    const [claimed, deleted] = [backupIn(outputs[0]), backupIn(outputs[1])];
-    for (const command of [claimed.claim, deleted.remove]) expect(await admin.run(command)).toMatchObject({ code: 0 });
+    const [claimed, reclaimed, retained] = [backupIn(outputs[0]), backupIn(outputs[1]), backupIn(outputs[2])];
+    expect(retained.remove).toContain('kubectl delete pv');
+    for (const command of [claimed.claim, reclaimed.remove, retained.remove])
+      expect(await admin.run(command)).toMatchObject({ code: 0 });
     await volumes.becomesBound(claimed.pvc, claimed.volume);
-    await volumes.disappears(deleted.volume);
+    for (const { volume } of [reclaimed, retained]) await volumes.disappears(volume);
   });
 }
 
