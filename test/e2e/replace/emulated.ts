@@ -41,7 +41,7 @@ export async function arcFirstWriter(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
   const fault = async () => {
     await site.damage('arc-0');
-    await site.expectRefused('arc-0', /only copy of files.*second cluster.*--accept-data-loss/);
+    await site.expectRefused('arc-0', /only copy of files.*second cluster.*--accept-data-loss/s);
   };
   await replaceUnderWrites(site, 'arc-0', fault, ' --accept-data-loss');
 }

@@ -196,7 +196,7 @@ export async function unknownScript(scene: Scene): Promise<void> {
   });
   await underWrites(site, async () => {
     await site.damage('arc-1');
-    const confirmed = /Confirm that .*Then run `([^`]+ --script-joins)`/;
+    const confirmed = /Confirm that .*(kubectl raft replace [^`\n]+ --script-joins)/s;
     const refusal = await site.admin.until(`${await site.advisedFor('arc-1')} --yes`, 2, confirmed);
     await site.replace('arc-1', String(confirmed.exec(refusal)?.[1]));
     await site.expectWhole('arc-1');

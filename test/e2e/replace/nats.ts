@@ -29,7 +29,7 @@ async function expectRefilled(site: Site, pod: string): Promise<void> {
 export async function natsLeaderMoves(scene: Scene): Promise<void> {
   const site = await start(scene);
   await site.changeStorageClass();
-  await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/);
+  await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/s);
   await site.store.leadBy('arc-1');
   await site.replace('arc-1');
   expect(await site.storageClassOf('arc-1')).toBe('fast');
@@ -39,7 +39,7 @@ export async function natsLeaderMoves(scene: Scene): Promise<void> {
 export async function natsDamaged(scene: Scene): Promise<void> {
   const site = await start(scene);
   await site.damage('arc-2', true);
-  await site.expectRefused('arc-2', /cannot list its consumers.*--accept-data-loss/);
+  await site.expectRefused('arc-2', /cannot list its consumers.*--accept-data-loss/s);
   await site.replace('arc-2', `${await site.advisedFor('arc-2')} --accept-data-loss`);
   await expectRefilled(site, 'arc-2');
 }

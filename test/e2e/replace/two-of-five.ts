@@ -9,7 +9,7 @@ import { joinExisting, underWrites } from './etcd.ts';
 import { Site } from './site.ts';
 
 const broken = ['arc-1', 'arc-3'];
-const both = /replace them in turn with `([^`]+)`/;
+const both = /replace them in turn with\W+(kubectl raft replace [^`\n]+)/;
 
 /** The plan for one of them names the command for both. */
 export async function twoOfFive(scene: Scene): Promise<void> {
@@ -17,7 +17,7 @@ export async function twoOfFive(scene: Scene): Promise<void> {
   await underWrites(site, async () => {
     await site.loseNode('arc-1', 'Pending');
     await site.damage('arc-3');
-    const plan = await site.admin.until(`${await site.advisedFor('arc-1')} --dry-run`, 0, both);
+    const plan = await site.admin.until(`${await site.advisedFor('arc-3')} --dry-run`, 0, both);
     await site.replacing(broken, async () => site.admin.replace(String(both.exec(plan)?.[1])));
     await site.expectWhole('arc-3');
   });

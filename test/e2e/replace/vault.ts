@@ -51,7 +51,7 @@ export async function vaultStaysSealed(scene: Scene): Promise<void> {
   const command = await site.commandFor('arc-1');
   await site.replacing(['arc-1'], async () => {
     const unsealing =
-      /Pod arc-1 has an empty volume, and is not unsealed\..*kubectl exec .*arc-1 .*vault operator unseal/;
+      /Pod arc-1 has an empty volume, and is not unsealed\..*kubectl exec .*arc-1 .*vault operator unseal/s;
     expect(await site.admin.confirm(command)).toEqual({ code: 1, output: expect.stringMatching(unsealing) });
     keptSealed.delete('arc-1');
     const output = await site.admin.replace(command);
