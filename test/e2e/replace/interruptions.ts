@@ -71,6 +71,7 @@ export async function leaseExpires(scene: Scene): Promise<void> {
     await stage.site.admin.until(`${stage.command} --dry-run`, 1, /is running, or was killed/);
   });
   expect(last).toContain('Another restart or replacement holds Lease raft-restart-arc.');
+  expect(last).not.toContain('is not a member');
 }
 
 /** The pod keeps running or returns, so that the store serves without the failed voter. */

@@ -73,9 +73,11 @@ function quorumNote({ cluster, members }: Subject, isLossy: boolean): string {
   return `${counted(others, 'other voter')} ${others === 1 ? 'is' : 'are'} live (quorum: ${quorum})${isLossy ? '' : ', with all committed data'}.`;
 }
 
-function warnings({ pod, members, isStranded, removed }: Subject): readonly string[] {
+function warnings({ pod, members, isStranded, removed, record }: Subject): readonly string[] {
+  const isRemovedByUs = record?.podUid === pod.uid && record.member !== undefined;
   return [
     members.length === 0 &&
+      !isRemovedByUs &&
       `Pod ${pod.name} is not a member. If it ever ran as a cluster of its own, back up its volume first.`,
     removed.length > 0 && `Most pods are not members (${someOf(removed)}). Check that the cluster has your data.`,
     isStranded &&
