@@ -67,6 +67,20 @@ test('creates, replaces, patches and deletes', async () => {
   expect(byRequest['DELETE /arc-0']?.json).toEqual({ preconditions: { uid: 'u' } });
 });
 
+test.each([
+  [
+    { uid: 'u', gracePeriodSeconds: 0 },
+    { preconditions: { uid: 'u' }, gracePeriodSeconds: 0 },
+  ],
+  [{ gracePeriodSeconds: 0 }, { preconditions: {}, gracePeriodSeconds: 0 }],
+])('a deletion with %j is forced', async (options, body) => {
+  const done = client.delete(pods, { ...key, ...options });
+  const received = (await server.next()).respond(pod('arc-0', 7));
+  await done;
+  expect(received).toMatchObject({ method: 'DELETE', path: '/behind/a/proxy/api/v1/namespaces/arc/pods/arc-0' });
+  expect(received.json).toEqual(body);
+});
+
 test('reads a list page by page', async () => {
   const first = client.list(pods, { limit: 2, labelSelector: 'a=b' });
   const received = await server.next();
