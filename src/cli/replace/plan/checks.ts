@@ -117,10 +117,12 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
   return unsafe(`Kubernetes cannot stop pod ${pod.name}, and the store still hears from it. Power its node off first.`);
 }
 
-function podMayStop({ workload, pod, staysStopped }: Subject, rolling: RolloutContext): Objection | undefined {
+function podMayStop(subject: Subject, rolling: RolloutContext): Objection | undefined {
+  const { workload, pod, staysStopped, isLive, request } = subject;
   // The order in which Kubernetes creates pods matters only once this one is released.
   const set = staysStopped === true ? { ...workload.set, isParallel: true } : workload.set;
-  const hold = replacementHold({ set, pod }, rolling);
+  // The rule takes a pod that we hold, or whose data is broken, for one that has failed on a new template.
+  const hold = replacementHold({ set, pod }, rolling, isLive ? [pod.name] : [pod.name, ...request.pods]);
   if (hold?.failingPod === undefined) return hold && unsafe(explain(hold.message, rolling));
   return unsafe(`Pod ${hold.failingPod} ${symptomOf(hold.failingPod, rolling)}. Repair or replace that pod first.`);
 }
