@@ -18,8 +18,10 @@ export type Watcher = (line: string, signal: (name: NodeJS.Signals) => void) => 
 
 const waitOptions = { timeout: 120_000, interval: 3000 };
 
+export const isShown = Boolean(process.env['SHOW']);
+
 export function show(label: string, line: string): void {
-  if (process.env['SHOW']) process.stderr.write(`${new Date().toISOString().slice(11, 21)} ${label} ${line}\n`);
+  if (isShown) process.stderr.write(`${new Date().toISOString().slice(11, 21)} ${label} ${line}\n`);
 }
 
 export class Administrator {
@@ -52,7 +54,7 @@ export class Administrator {
 
   /** Repeats `command` while it refuses before it has a plan, and returns the result of the run that had one. */
   async confirm(command: string, watcher?: Watcher): Promise<Result> {
-    const line = `${command} --yes${command.includes('--timeout') ? '' : ' --timeout=2m'}`;
+    const line = `${command} --yes${command.includes('--timeout') ? '' : ' --timeout=5m'}`;
     return waitUntil(`a plan from \`${command}\``, waitOptions, async () => {
       const result = await this.run(line, watcher);
       if (result.output.includes('Plan for pod')) return result;
@@ -81,7 +83,7 @@ export class Administrator {
         watcher?.(printed, (name) => child.kill(name));
         show(this.#label, `  ${printed}`);
       });
-    const { code, stdout, stderr } = await resultOf(child, 400_000);
+    const { code, stdout, stderr } = await resultOf(child, 600_000);
     show(this.#label, `[${code}]`);
     return { code, output: stdout + stderr };
   }

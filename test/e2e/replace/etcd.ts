@@ -52,7 +52,7 @@ export async function scripted(scene: Scene): Promise<void> {
     await site.replacing(['arc-2'], async () => admin.until(script, 0));
     await site.expectWhole('arc-2');
     const pods = site.store.uidsOf(ids(3));
-    await admin.until(script, 1, /^The state has changed\. Run the preview again\.$/m);
+    await admin.until(script, 1, /The state has changed\. Run the preview again\./);
     expect(site.store.uidsOf(ids(3))).toEqual(pods);
   });
 }

@@ -9,7 +9,7 @@ import { deletionsIn } from '../harness/deletions.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
 import { repeated } from '../harness/repeated.ts';
-import { Administrator, show } from '../harness/replace-member.ts';
+import { Administrator, isShown, show } from '../harness/replace-member.ts';
 import { pasteSection } from '../harness/runbook.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
@@ -94,7 +94,8 @@ export class Site {
         volumes.agent.confirmDeletion(store.pod(pod));
       }),
     );
-    const longestPause = this.#measurePause?.();
+    // Measuring takes CPU, and nothing but the output depends on it.
+    const longestPause = isShown ? this.#measurePause?.() : undefined;
     const output = await run();
     if (longestPause) show(scene.namespace, `Longest write pause: ${Math.round(await longestPause())} ms`);
     for (const { pvc } of old) await volumes.expectKept(pvc, output);
