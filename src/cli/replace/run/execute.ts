@@ -92,6 +92,7 @@ async function change(
   const { kind } = response;
   if (kind === 'done' || kind === 'removed' || kind === 'absent') return sent(success);
   if (kind === 'unauthorized' || kind === 'forbidden' || kind === 'unsupported') throw removalRefusal(kind, poll);
+  if (kind === 'notSent') return { kind: 'failed', message: 'A request could not be sent to the leader.' };
   const cause = evidence('the leader', 'message' in response ? response.message : kind);
   return kind === 'unknown'
     ? { kind, message: text`A request to the leader has no known outcome: ${cause}` }
