@@ -6,15 +6,11 @@ import { describePodFailure, podFailure } from '../report/pod-failure.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import type { Poll } from './store.ts';
 
-/**
- * Why a restart is waiting for this pod. While the pod is merely starting, there is nothing to say until `isOverdue`,
- * because every restart goes through that.
- */
-export function whyAwaited(name: string, { snapshot, cluster }: Poll, isOverdue: boolean): Message | undefined {
-  const { context, assessments } = cluster;
+/** `stateOfAwaited`, with the way back from a template that may have caused it. */
+export function whyAwaited(name: string, poll: Poll, isOverdue: boolean): Message | undefined {
+  const state = stateOfAwaited(name, poll, isOverdue);
+  const { snapshot } = poll;
   const pod = snapshot.pods.get(name);
-  const failure = podFailure(pod, context.settings);
-  const { namespace } = snapshot;
   const statefulSet = name.replace(/-\d+$/, '');
   const sets = [...snapshot.sets.values()];
   const isUpdate = snapshot.pods
@@ -24,7 +20,20 @@ export function whyAwaited(name: string, { snapshot, cluster }: Poll, isOverdue:
   const advice =
     revert &&
     step({ kind: 'RevertTemplate', statefulSet }, { condition: 'If the new template is the cause', lead: 'revert it' });
-  if (failure?.details !== undefined) return sentences(describePodFailure(failure), advice);
+  return state === undefined ? undefined : sentences(state, advice);
+}
+
+/**
+ * Why a command is waiting for this pod. While the pod is merely starting, there is nothing to say until `isOverdue`,
+ * because every restart goes through that.
+ */
+export function stateOfAwaited(name: string, { snapshot, cluster }: Poll, isOverdue: boolean): Message | undefined {
+  const { context, assessments } = cluster;
+  const pod = snapshot.pods.get(name);
+  const failure = podFailure(pod, context.settings);
+  const { namespace } = snapshot;
+  const statefulSet = name.replace(/-\d+$/, '');
+  if (failure?.details !== undefined) return describePodFailure(failure);
   if (!isOverdue) return undefined;
   const member = assessments.find(({ target }) => target.pod === name);
   const why = member && whyNotLive({ ...member.target, suffrage: member.suffrage }, context);
@@ -32,5 +41,5 @@ export function whyAwaited(name: string, { snapshot, cluster }: Poll, isOverdue:
     ? { kind: 'DescribePod', namespace, pods: [name] }
     : { kind: 'DescribeStatefulSet', namespace, statefulSet };
   const cause = failure?.cause ?? (why === undefined ? '' : `The member ${why}.`);
-  return sentences(describePodFailure({ cause, details }), advice);
+  return describePodFailure({ cause, details });
 }

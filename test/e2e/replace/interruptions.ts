@@ -102,7 +102,7 @@ export async function voterFailsLate(scene: Scene): Promise<void> {
       expect([await isHeld(scene), ...store.uidsOf([pod])]).toEqual([true, undefined]);
     });
     await whileVoterIsDown('Released pod arc-1, which Kubernetes', stage, async (output) => {
-      expect(output).not.toContain('Promoted learner');
+      expect(output).not.toMatch(/Promoted learner|revert/);
     });
   });
 }

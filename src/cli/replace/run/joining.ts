@@ -7,7 +7,7 @@ import type { SetFacts } from '../../../membership/model/observation.ts';
 import { asRollout, planRestart } from '../../../membership/plan/disruption/restart/restart.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
 import { startFindings } from '../../report/vault-setup.ts';
-import { whyAwaited } from '../../restart/awaited-pod.ts';
+import { stateOfAwaited } from '../../restart/awaited-pod.ts';
 import type { Poll } from '../../restart/store.ts';
 import { blockingVoter, managesLearner } from '../plan/etcd.ts';
 import type { ReplacementRecord } from '../record.ts';
@@ -63,7 +63,8 @@ export function nextJoiningStep(joining: Joining): Action | Wait | NeedsUser | u
   if (hasQuorum && !member && record.peerUrl !== undefined && managesLearner(set, poll.operator))
     return { kind: 'AddLearner', peerUrl: record.peerUrl };
   const state = 'message' in next ? explain(next.message, cluster) : undefined;
-  return { kind: 'Wait', message: sentences(state, whyAwaited(pod, poll, isOverdue)) };
+  // No revert is advised, because the new template may be what keeps an empty pod from starting a second cluster.
+  return { kind: 'Wait', message: sentences(state, stateOfAwaited(pod, poll, isOverdue)) };
 }
 
 function unsealing({ inspection, record: { pod } }: Joining): Message | undefined {
