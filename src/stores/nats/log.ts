@@ -28,6 +28,7 @@ export const natsLog: LogFormat = {
       'DiskFull',
       'lasting',
       /^\[ERR\] (?:RAFT|Filestore) \[[^\]]*\] (Critical write error: [a-z]{1,16} \/[\w./$-]{0,40})\S*(: no space left on device)$/d,
+      /^\[ERR\] (JetStream failed to store a msg on stream )'[^']*'(: [a-z]{1,16} \/[\w./$-]{0,40})\S*(: no space left on device)$/d,
     ),
     ...rulesFor(
       'MemberRemoved',

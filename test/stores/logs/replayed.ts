@@ -1,4 +1,7 @@
-/** The last lines of pods in the failure matrix, its incidents and test/e2e/bitnami, by their causes. Paths are those of the charts. */
+/**
+ * Lines from the failure matrix, its incidents, test/e2e/bitnami and rare runs of the recorder. A key starts with the cause.
+ * Paths are those of the charts.
+ */
 import type { Recording } from './recordings.ts';
 
 const end = Date.UTC(2027, 0);
@@ -13,6 +16,16 @@ export const replayed = {
     log: logOf('{"level":"fatal","msg":"failed to read WAL, cannot be repaired","error":"no space left on device"}'),
     end,
     exitCode: 1,
+  },
+  'DiskFull in a stream': {
+    type: 'Nats',
+    server: 'nats-2.11',
+    name: 'full-disk',
+    pod: 'nats-2',
+    log: logOf(
+      "[7] 2027/01/01 00:00:00.715881 [ERR] JetStream failed to store a msg on stream 'app > orders': write /data/jetstream/app/streams/orders/msgs/1.blk: no space left on device",
+    ),
+    end,
   },
   StartScriptFails: {
     type: 'Etcd',
