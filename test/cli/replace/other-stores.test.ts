@@ -2,14 +2,20 @@ import { describe, expect, jest, test } from '@jest/globals';
 
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
+import type { Forward } from '../../../src/cli/kube/port-forward.ts';
 import { procedures } from '../../../src/cli/replace/plan/procedures.ts';
 import type { Replacement } from '../../../src/cli/replace/preview.ts';
 import type { Subject } from '../../../src/cli/replace/read/subject.ts';
 import { Container } from '../../../src/controller/observe/container.ts';
+import { fakeCluster } from '../fake-cluster.ts';
+import type { Responder } from '../fake-cluster.ts';
 import { fakeNats } from '../fake-nats.ts';
 import type { FakeNats } from '../fake-nats.ts';
-import { chartPod } from '../nats-chart.ts';
+import { chartConfig, chartPod } from '../nats-chart.ts';
 import { previewIn } from './fake-etcd.ts';
+import { store as put } from './world/api-server.ts';
+import { leftoversIn } from './world/outcome.ts';
+import { World } from './world/world.ts';
 
 describe('NATS', () => {
   async function nats(store: FakeNats, flags: StatusFlags = {}): Promise<Replacement> {
@@ -49,6 +55,49 @@ describe('NATS', () => {
     const replacement = await nats({ streams: { SAFE: [0, 1, 2] }, lagging: [1] }, { acceptDataLoss: true });
     expect(replacement).toMatchObject({ verdict: 'findings', notes: [expect.stringContaining('db-1')], commands: [] });
   });
+});
+
+test('a live NATS pod needs no --accept-data-loss, although it cannot list its streams once it is stopped', async () => {
+  const streams = { SAFE: [0, 1, 2] };
+  const [all, two] = await Promise.all([fakeNats({ streams }), fakeNats({ streams, running: 2 })]);
+  const { containers, volumes } = chartPod({});
+  const otherStore = {
+    containers: JSON.parse(JSON.stringify(containers).replaceAll('"nats-js"', '"data"')) as object[],
+    volumes: volumes.filter(({ name }) => name !== 'nats-js'),
+  };
+  const world = World.of({ otherStore });
+  Object.assign(put(world.state, 'configmaps', 'nats-config', { spec: {} }), { data: chartConfig({}) });
+  const forward: Forward = async (to) => ('db-2' in world.state.cluster.running ? all : two).session.forward(to);
+  const { verdict, text } = await world.replace('db-2', { yes: true }, { forward });
+  expect({ verdict, text }).toEqual({ verdict: 'healthy', text: expect.not.stringContaining('May be lost') });
+  expect(world.state.newVolumes).toEqual(['db-2']);
+});
+
+test('a Vault pod that comes back sealed ends the command with how to unseal it', async () => {
+  const containers = [{ name: 'vault', image: 'hashicorp/vault', args: ['server'] }];
+  const servers = [{ node_id: 'db-0', address: 'db-0.db:8201', leader: true, voter: true }];
+  let index = 9;
+  const active: Responder = (path) => {
+    if (path.endsWith('autopilot/state')) return [404, { errors: [] }];
+    if (path.endsWith('renew-self')) index++;
+    const leader = { is_self: true, active_time: 't', raft_committed_index: index, raft_applied_index: index };
+    return [200, { cluster_id: 'c', version: '2.0.1', ...leader, data: { config: { servers } } }];
+  };
+  const sealed: Responder = (path) =>
+    path.endsWith('health') ? [503, { sealed: true }] : [200, { storage_type: 'raft' }];
+  const { forward } = (await fakeCluster({ containers, pods: [active, sealed] })).session;
+  const world = World.of({ replicas: 2, damaged: ['db-1'], otherStore: { containers } });
+  Object.assign(put(world.state, 'secrets', 'token', { spec: {} }), { data: { token: btoa('canary') } });
+  const flags = { yes: true, tokenSecret: { flag: '--token-secret', name: 'token' } } as const;
+  for (let run = 0; run < 2; run++) {
+    const { verdict, err, out } = await world.replace('db-1', flags, { forward });
+    expect({ verdict, err }).toEqual({
+      verdict: 'findings',
+      err: expect.stringMatching(/Pod db-1 has an empty volume, and is not unsealed\.[^]*db-1 .*vault operator unseal/),
+    });
+    expect(out).toContain('The old data is on PersistentVolume pv-db-1.');
+  }
+  expect([world.state.newVolumes, leftoversIn(world)]).toEqual([['db-1'], ['Lease']]);
 });
 
 function subjectWith(args: readonly string[], seeds: readonly string[] = []): Subject {
