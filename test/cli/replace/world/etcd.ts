@@ -113,6 +113,8 @@ export class Etcd {
     if (path.startsWith('/metrics')) return [200, this.#metrics(self)];
     const header = { cluster_id: '9', member_id: `${self.id}`, raft_term: `${cluster.term}`, revision: '5' };
     if (path.endsWith('/status')) {
+      // A learner serves no linearizable read, which is what lets a voter catch up here.
+      if (self.isLearner && cluster.leader !== undefined) this.#catchUp(self);
       const errors = cluster.alarms.map((id) => `memberID:${id} alarm:CORRUPT`);
       const log = { raftTerm: header.raft_term, raftIndex: `${this.#diskOf(self)?.writes}` };
       return [200, { header, version: '3.6.0', leader: cluster.leader?.toString(), ...log, ...self, errors }];
