@@ -71,6 +71,8 @@ describe('a second voter that fails after any step', () => {
           each.recover();
           each.pass(0);
         };
+        // After the last step, the run may end without another pause.
+        each.after('delete leases', each.onPause);
       });
       expect({ step, faults: await faultsOfNextRun(world, scenario) }).toEqual({ step, faults: [] });
     }
