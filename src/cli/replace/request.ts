@@ -1,7 +1,7 @@
 import type { Step, Wording } from '../../api/advice/step.ts';
 import { step } from '../../api/advice/step.ts';
 
-/** What the user asked for. */
+/** What the user has requested. */
 export interface Request {
   /** The target as the user typed it, with the flags that reach it. */
   readonly store: readonly string[];

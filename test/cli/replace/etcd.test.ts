@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { status } from '../../../src/cli/commands/status.ts';
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Targets } from '../../../src/cli/io/arguments.ts';
-import type { Replacement } from '../../../src/cli/replace/preview.ts';
+import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
 import { claim, etcd, previewIn, raftCluster, statefulSet } from './fake-etcd.ts';
 import type { Etcd } from './fake-etcd.ts';
 

@@ -4,7 +4,7 @@ import { status } from '../../../src/cli/commands/status.ts';
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Targets } from '../../../src/cli/io/arguments.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
-import type { Replacement } from '../../../src/cli/replace/preview.ts';
+import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
 import { fakeCluster, metadataOf } from '../fake-cluster.ts';
 import type { Responder } from '../fake-cluster.ts';
 

@@ -4,7 +4,7 @@ import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
 import type { Forward } from '../../../src/cli/kube/port-forward.ts';
 import { procedures } from '../../../src/cli/replace/plan/procedures.ts';
-import type { Replacement } from '../../../src/cli/replace/preview.ts';
+import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
 import type { Subject } from '../../../src/cli/replace/read/subject.ts';
 import { Container } from '../../../src/controller/observe/container.ts';
 import { fakeCluster } from '../fake-cluster.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import type { Replacement } from '../../../src/cli/replace/preview.ts';
+import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
 import { certificate } from '../../ports/self-signed.ts';
 import type { Certificate } from '../../ports/self-signed.ts';
 import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import { commandLine } from '../../../src/api/advice/command.ts';
 import { plainShell } from '../../../src/api/advice/commands/builder.ts';
-import { scaleTo } from '../../../src/membership/diagnose/advice/scale-command.ts';
+import { scaleTo } from '../../../src/membership/diagnose/pods/scale-command.ts';
 import { cluster } from '../cluster.ts';
 
 test.each([

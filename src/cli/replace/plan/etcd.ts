@@ -107,7 +107,7 @@ export function blockingVoter(cluster: ClusterAssessment, request: Request): Mes
   const pods = cluster.assessments.flatMap(({ target: { id, pod, podOrdinal } }) =>
     others.some((each) => each.id === id) && isDesired(podOrdinal, facts) ? String(pod) : [],
   );
-  if (pods.length < others.length) return `${state} Restore that voter, or remove it if its pod is gone for good.`;
+  if (pods.length < others.length) return `${state} Restore that voter, or remove it if its pod is permanently gone.`;
   const together = requestStep(
     settings.namespace,
     { ...request, pods: inOrder([...request.pods, ...pods]) },

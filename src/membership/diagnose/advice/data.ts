@@ -12,7 +12,7 @@ import { nounOf } from '../../data/evacuation-checks.ts';
 import type { DataSymptom } from '../../model/symptoms.ts';
 import type { UserCommand } from '../../model/user-command.ts';
 import { inWords } from './in-words.ts';
-import { scaleTo } from './scale-command.ts';
+import { scaleTo } from '../pods/scale-command.ts';
 import type { AdviceTable } from './table.ts';
 
 /** Characters for what a condition puts in front of a member's message. */

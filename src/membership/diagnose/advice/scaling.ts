@@ -11,7 +11,7 @@ import type { ScalingSymptom, Size } from '../../model/symptoms.ts';
 import { stopVerdict } from '../pods/stop-verdict.ts';
 import { inWords } from './in-words.ts';
 import { inChart } from '../pods/start-script.ts';
-import { scaleTo } from './scale-command.ts';
+import { scaleTo } from '../pods/scale-command.ts';
 import type { AdviceTable } from './table.ts';
 
 const sizeWordings = {

@@ -10,7 +10,7 @@ import type { PodOrdinal } from '../../model/observation.ts';
 import type { TemplateCannotJoin, TooFewLivePods } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { failureOf, whyNotRunning } from '../../views/not-running.ts';
-import { scaleTo } from '../advice/scale-command.ts';
+import { scaleTo } from './scale-command.ts';
 import { replaceStep } from './repair.ts';
 
 const chartPage = 'docs/stores/etcd.md#helm-chart';

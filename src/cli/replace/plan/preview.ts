@@ -1,11 +1,11 @@
-import type { Message } from '../../api/advice/message.ts';
-import { sentences, text } from '../../api/advice/text.ts';
-import type { Verdict } from '../io/outcome.ts';
-import { lossRefusal, planFor } from './plan/plan.ts';
-import { unsafe } from './plan/procedure.ts';
-import type { Objection } from './plan/procedure.ts';
-import { requestStep } from './request.ts';
-import type { Subject } from './read/subject.ts';
+import type { Message } from '../../../api/advice/message.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
+import type { Verdict } from '../../io/outcome.ts';
+import { lossRefusal, planFor } from './plan.ts';
+import { unsafe } from './procedure.ts';
+import type { Objection } from './procedure.ts';
+import { requestStep } from '../request.ts';
+import type { Subject } from '../read/subject.ts';
 
 /** The field `replacement` of the JSON and YAML output of `status --replace`. */
 export interface Replacement<Words = string> {

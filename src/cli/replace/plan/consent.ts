@@ -1,16 +1,16 @@
 /** A run does only what the user has seen and confirmed. */
 import { isDeepStrictEqual } from 'node:util';
 
-import { text } from '../../api/advice/text.ts';
-import { Refusal } from '../io/outcome.ts';
-import type { Api } from '../kube/api.ts';
-import type { RestartLease } from '../restart/lease.ts';
-import { findPod } from './hold.ts';
-import { lossRefusal } from './plan/plan.ts';
-import type { Plan } from './plan/plan.ts';
-import type { Subject } from './read/subject.ts';
-import { readRecords } from './record.ts';
-import type { ReplacementRecord } from './record.ts';
+import { text } from '../../../api/advice/text.ts';
+import { Refusal } from '../../io/outcome.ts';
+import type { Api } from '../../kube/api.ts';
+import type { RestartLease } from '../../restart/lease.ts';
+import { findPod } from '../hold.ts';
+import { lossRefusal } from './plan.ts';
+import type { Plan } from './plan.ts';
+import type { Subject } from '../read/subject.ts';
+import { readRecords } from '../record.ts';
+import type { ReplacementRecord } from '../record.ts';
 
 export interface Consent {
   readonly losses: readonly string[];
