@@ -2,7 +2,6 @@ import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
 import { allowDeletionKey, deletionPolicyNames } from '../../api/deletion-guard.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
 import { persistentVolumeClaims, pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import { CommandError, messageOf } from '../io/outcome.ts';
@@ -18,7 +17,7 @@ interface Target {
   readonly resourceVersion: string;
 }
 
-const resources: Readonly<Record<Kind, Resource<KubeObject>>> = { pod: pods, pvc: persistentVolumeClaims };
+const resources: Readonly<Record<Kind, Resource>> = { pod: pods, pvc: persistentVolumeClaims };
 
 /** Overrides the deletion guard for this one object. Fails with a conflict if the object has changed since it was read. */
 export async function deleteGuarded(api: Api, kind: Kind, target: Target): Promise<void> {

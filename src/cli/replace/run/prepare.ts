@@ -96,14 +96,14 @@ async function currentRecords(
 ): Promise<readonly ReplacementRecord[]> {
   const requested = stored.filter(({ pod }) => request.pods.includes(pod));
   const areReplaced = await Promise.all(requested.map(async (record) => isReplaced(api, record, inspection)));
-  const replaced = requested.filter((_, index) => areReplaced[index]);
+  const replaced = new Set(requested.filter((_, index) => areReplaced[index]));
   const isExpired = requested.every(
-    (record) => replaced.includes(record) && clock.now().wall - record.updatedAt > recordLifetime,
+    (record) => replaced.has(record) && clock.now().wall - record.updatedAt > recordLifetime,
   );
   // Another plan than the recorded one is from a later preview.
   const isOver = (record: ReplacementRecord) =>
     startOver === true || isExpired || (plan ?? record.plan) !== record.plan;
-  return stored.filter((record) => !(replaced.includes(record) && isOver(record)));
+  return stored.filter((record) => !(replaced.has(record) && isOver(record)));
 }
 
 async function preparePod(pod: string, record: ReplacementRecord | undefined, inputs: Inputs): Promise<Prepared> {
