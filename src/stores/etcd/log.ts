@@ -7,10 +7,9 @@ export const etcdLog: LogFormat = {
   start: /^info Running: /,
   rules: [
     ...flagRules,
-    // This is etcdctl, before the server starts. Bitnami's script updates the member of its data, and adds one if it has none.
+    // This is etcdctl, before the server starts. Bitnami's script updates the member of its data.
     ...rulesFor('StartScriptFails', 'fatal', /^(Error: bad member ID arg) /d),
     ...rulesFor('MemberRemoved', 'fatal', /^(Error: etcdserver: member not found)$/d),
-    ...rulesFor('VolumeEmpty', 'fatal', /^(Error: etcdserver: Peer URLs already exists)$/d),
     ...rulesFor(
       'BadSetting',
       'fatal',

@@ -37,7 +37,7 @@ const cases: Readonly<Record<string, Case>> = {
     isUpgraded: true,
     operator: 'observing',
     fail: async (release) => release.deletePvc('arc-0'),
-    repair: async (user) => user.replaces('arc-0', 'an empty data directory'),
+    repair: async (user) => user.replaces('arc-0', 'may have lost its volume'),
   },
   'chart 8 of Milvus as installed, a corrupt database, with every guard': {
     chart: 8,

@@ -45,15 +45,6 @@ export const replayed = {
     end,
     exitCode: 1,
   },
-  VolumeEmpty: {
-    type: 'Etcd',
-    server: 'etcd-3.5',
-    name: 'bitnami-deleted-pvc',
-    pod: 'etcd-1',
-    log: logOf('Error: etcdserver: Peer URLs already exists'),
-    end,
-    exitCode: 1,
-  },
   VolumeUnwritable: {
     type: 'Vault',
     server: 'vault-2.0.1',
