@@ -35,7 +35,6 @@ export async function damagedFirstPod(scene: Scene): Promise<void> {
   await underWrites(site, async () => {
     await site.store.leadBy('arc-0');
     await site.damage('arc-0');
-    await site.expectRefused('arc-1', /Pod arc-0 is not Ready\. Repair or replace that pod first\./);
     await site.replace('arc-0', await site.advisedFor('arc-0'));
     await site.expectWhole('arc-0');
   });
@@ -47,6 +46,7 @@ export async function scripted(scene: Scene): Promise<void> {
   const { admin } = site;
   await underWrites(site, async () => {
     await site.damage('arc-2');
+    await site.expectRefused('arc-1', /Pod arc-2 is not Ready\. Repair or replace that pod first\./);
     const json = await admin.until('kubectl raft status arc --replace arc-2 -o json', 0);
     const script = (JSON.parse(json) as { readonly replacement: Replacement }).replacement.commands.join(' && ');
     await site.replacing(['arc-2'], async () => admin.until(script, 0));

@@ -29,7 +29,6 @@ async function expectRefilled(site: Site, pod: string): Promise<void> {
 export async function natsLeaderMoves(scene: Scene): Promise<void> {
   const site = await start(scene);
   await site.changeStorageClass();
-  await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/s);
   await site.store.leadBy('arc-1');
   await site.replace('arc-1');
   expect(await site.storageClassOf('arc-1')).toBe('fast');
@@ -38,6 +37,7 @@ export async function natsLeaderMoves(scene: Scene): Promise<void> {
 
 export async function natsDamaged(scene: Scene): Promise<void> {
   const site = await start(scene);
+  await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/s);
   await site.damage('arc-2', true);
   await site.expectRefused('arc-2', /cannot list its consumers.*--accept-data-loss/s);
   await site.replace('arc-2', `${await site.advisedFor('arc-2')} --accept-data-loss`);
