@@ -59,7 +59,12 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     endToEnd('end-to-end tests: replacing a member', 'replace', {
       env: { NATS: '2.15' },
       select: {
-        titles: ['^replace on etcd: a damaged ', '^replace on nats: the leader ', '^replace on openbao: the active '],
+        titles: [
+          '^replace on etcd: a damaged ',
+          '^replace on etcd: Bitnami, chart 8 of Milvus ',
+          '^replace on nats: the leader ',
+          '^replace on openbao: the active ',
+        ],
       },
     }),
     natsSearch('2.15', laneSeeds.extended),

@@ -67,6 +67,8 @@ export class BitnamiRelease {
   /** The hooks remove all members but the last one to stop. */
   async scaleToZeroAndBack(): Promise<void> {
     for (const replicas of [2, 1, 0]) {
+      // A leader that removes itself from two voters can stop before the other learns of the commit, which loses quorum.
+      await this.store.leadBy('arc-0');
       await this.store.scaleTo(replicas);
       await waitUntil(`${replicas} pods`, waitOptions, async () => !(await this.#find('Pod', `arc-${replicas}`)));
       if (replicas > 0) await this.store.everyNodeLists(ids(replicas));
