@@ -147,7 +147,7 @@ export class Etcd {
       if (!this.#diskOf(member)) violations.push(`the learner of ${member.pod} was promoted while it was down`);
       member.isLearner = false;
     } else {
-      if (member === self) violations.push(`${self.pod} was told to remove itself`);
+      if (member === self) violations.push(`${self.pod} got the request to remove itself`);
       if (this.#diskOf(member)) violations.push(`the member of ${member.pod} was removed while it ran`);
       cluster.members = cluster.members.filter((each) => each !== member);
       this.stop(member.pod);
