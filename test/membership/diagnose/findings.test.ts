@@ -29,7 +29,7 @@ test('a healthy store has no findings, with or without the guard', () => {
 test('a crash-looping pod is the finding of its member, with a step for that pod', () => {
   const { findings } = stop(cluster().set('arc').voters(3), 'arc-1', crashing).reconcile().status;
   const member = findings?.find(({ source }) => source === 'Member');
-  expect([member?.subjects, member?.steps?.[0]]).toMatchObject([['arc-1'], { risk: 'Reads', pods: ['arc-1'] }]);
+  expect([member?.subjects, member?.steps?.[0]]).toMatchObject([['arc-1'], { kind: 'ReplaceMember', pods: ['arc-1'] }]);
 });
 
 test('without a leader, the finding on quorum comes first and stands for all pods', () => {
