@@ -9,6 +9,7 @@ import type { Scenario } from '../../e2e/harness/scenario.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import { expectNothingLeft, startAdministrator } from '../../e2e/replace/site.ts';
 import { overwriteFiles } from '../../e2e/replace/volumes.ts';
+import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { clusterOf } from './cluster-of.ts';
 
 /** The command relies on how a real kubelet reports a pod that has stopped while a finalizer holds it. */
@@ -36,7 +37,9 @@ export const damagedPod: Scenario = {
     bed.agent.release(store.pod('arc-1'));
     const command = await admin.advisedOn('kubectl raft status arc', 'arc-1');
     const longestPause = writes.measurePause(scene);
-    expect(await admin.replace(command)).toContain(`The old data is on PersistentVolume ${volume}.`);
+    // The RaftCluster has the port of the test bed's proxy, which does not listen on localhost.
+    const output = await admin.replace(`${command} --port=${ETCD_PORTS.client}`);
+    expect(output).toContain(`The old data is on PersistentVolume ${volume}.`);
     const pause = await longestPause();
 
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
