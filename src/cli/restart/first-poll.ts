@@ -1,5 +1,6 @@
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
+import type { Settings } from '../../membership/model/settings.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import type { Poll, Store } from './store.ts';
@@ -13,11 +14,14 @@ export async function firstPoll({ clock, namespace }: Session, store: Store, raf
       state: { problem },
       settings,
     } = poll.cluster.context;
-    const credentialFlag = settings.store.auth.password ? '--password-secret' : '--token-secret';
     if (problem?.reason === 'AdminUnauthorized' || problem?.reason === 'AdminForbidden')
-      throw new CommandError(text`The store needs valid credentials: pass ${credentialFlag}. ${status}`);
+      throw new CommandError(text`The store needs valid credentials: pass ${credentialFlag(settings)}. ${status}`);
     const sets = [...poll.snapshot.sets.values()];
     if (sets.every((set) => set.observedGeneration >= set.generation && set.revision !== undefined)) return poll;
   }
   throw new CommandError('The StatefulSet controller has not processed the latest spec.');
+}
+
+export function credentialFlag({ store }: Settings): string {
+  return store.auth.password ? '--password-secret' : '--token-secret';
 }

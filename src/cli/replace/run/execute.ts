@@ -6,6 +6,7 @@ import { labelIn } from '../../../membership/model/identity.ts';
 import type { AdminNode, StoreDriver } from '../../../stores/common/driver.ts';
 import { Refusal } from '../../io/outcome.ts';
 import type { Api } from '../../kube/api.ts';
+import { credentialFlag } from '../../restart/first-poll.ts';
 import { deleteGuarded } from '../../restart/guarded-deletion.ts';
 import { maxAge } from '../../restart/pace.ts';
 import type { Poll, Store } from '../../restart/store.ts';
@@ -101,6 +102,6 @@ async function change(
 
 export function removalRefusal(cause: 'unauthorized' | 'forbidden' | 'unsupported', { cluster }: Poll): Refusal {
   if (cause === 'unsupported') return new Refusal('This version of the store has no API that removes a member.');
-  const flag = cluster.context.settings.store.auth.password ? '--password-secret' : '--token-secret';
+  const flag = credentialFlag(cluster.context.settings);
   return new Refusal(`The credentials may not remove members. Pass ${flag} with credentials that may.`);
 }
