@@ -27,13 +27,6 @@ export const guardSeeds: readonly KnownFailure[] = [
   { seed: 940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   { seed: 940_068, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   {
-    seed: 842_059,
-    failure: /^D7: there is no quorum, and the budget does not protect arc-4$/,
-    reason:
-      'The user bypasses the guard, and every Arc pod becomes a cluster of its own. The closed budget omits the first ' +
-      'of them, which it takes for a former non-voter. That pod no longer serves the store, and keeps its PVC if evicted.',
-  },
-  {
     seed: 841_350,
     failure: /^D6: \S+ evicts arc-1:/,
     reason:

@@ -20,7 +20,8 @@ export function protectedPods(
   settings: Settings,
 ): readonly string[] {
   const known = [...voterPods(before, members, facts, settings), ...before];
-  const nonVoters = settings.store.capabilities.promotesLearners ? [] : podsOfMembers(members, settings);
+  const { promotesLearners } = settings.store.capabilities;
+  const nonVoters = podsOfMembers(promotesLearners ? [] : members.filter((member) => !isVoter(member)), settings);
   const joining = settings.statefulSets
     .filter(({ set }) => known.some((pod) => ordinalIn(set, pod) !== undefined))
     .flatMap((memberSet) => knownSet(memberSet, facts) ?? [])

@@ -95,6 +95,18 @@ describe('without verified live voters', () => {
     expect(world.status.disruptionGuard?.heldPods).toHaveLength(3);
   });
 
+  test('a voter that had left the budget is selected again if it starts a cluster of its own', () => {
+    const guard = guarded();
+    const { world } = guard;
+    world.hangs('arc-2');
+    guard.settle();
+    expect(guard.budget).toBe('2 of arc-0 arc-1');
+    withoutLastLeader(world).notMember('arc-0').notMember('arc-1').hangs('arc-0', 'arc-1');
+    world.responds('arc-2', {}).leader('arc-2');
+    guard.settle();
+    expect(guard.budget).toBe('3 of arc-0 arc-1 arc-2');
+  });
+
   test('a guard that became active on a stray pod moves to the real voters, and lets that pod go', () => {
     const world = cluster().set('arc').set('read', { replicas: 1 }).member('read-0').leader('read-0');
     const guard = new Guarded(world, { rollouts: true });
