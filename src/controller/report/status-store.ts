@@ -155,13 +155,22 @@ export class StatusStore {
     this.#options.recorder.record({ ...event, note, regarding });
   }
 
-  /** Reports a finished removal exactly once, even if the response to its write was lost. */
+  /**
+   * Reports the changes of a write whose response was lost, once they show in the status. A finished removal is reported even
+   * if another write has followed. The action of a new record is not reported, because it was never sent.
+   */
   #emitLateEvents(cluster: ReportableCluster): void {
     const late = this.#unconfirmed.get(keyOf(cluster));
+    if (late?.uid !== cluster.uid) return;
+    const { before, after } = late;
     const { removals = [] } = cluster.status;
-    if (late?.uid !== cluster.uid || !isDeepStrictEqual(removals, late.after.removals)) return;
+    const isStored = isDeepStrictEqual(cluster.status, after);
+    const hasResult = removalsFinishedBetween(before, after).length > 0 && isDeepStrictEqual(removals, after.removals);
+    if (!isStored && !hasResult) return;
     this.#unconfirmed.delete(keyOf(cluster));
-    this.#emitEvents(cluster, late.before, { ...late.before, removals });
+    const { removal: _removal, scaling: _scaling, ...observed } = after;
+    const unchanged = before.scaling && { scaling: before.scaling };
+    this.#emitEvents(cluster, before, isStored ? { ...observed, ...unchanged } : { ...before, removals });
   }
 
   #emitEvents(

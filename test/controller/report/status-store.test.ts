@@ -1,6 +1,15 @@
 import { expect, test } from '@jest/globals';
 
+import { KubeError } from '../../../src/kube/kube-error.ts';
 import { World } from '../fakes/world.ts';
+
+const removal = {
+  member: 'arc-4',
+  holder: 'me',
+  phase: 'Removing',
+  startedAt: '2026-01-01T00:00:00.000Z',
+  attempts: 1,
+} as const;
 
 async function setUp() {
   const world = World.healthy();
@@ -53,13 +62,6 @@ test('writes only onto the version that the status was decided on, and reports n
 
 test('reports a change in an event and a log line about the RaftCluster', async () => {
   const { world, cluster } = await setUp();
-  const removal = {
-    member: 'arc-4',
-    holder: 'me',
-    phase: 'Removing' as const,
-    startedAt: '2026-01-01T00:00:00.000Z',
-    attempts: 1,
-  };
   await world.statuses.write(cluster, { ...cluster.status, removal }, {});
   const regarding = {
     apiVersion: 'raftcluster.dev/v1alpha1',
@@ -73,6 +75,23 @@ test('reports a change in an event and a log line about the RaftCluster', async 
     level: 'info',
     fields: { raftCluster: 'store/arc', reason: 'RemovingVoter' },
   });
+});
+
+test('reports the changes of a write whose response was lost, but not the removal that was never sent', async () => {
+  const { world, cluster } = await setUp();
+  const conditions = cluster.status.conditions?.map((each) =>
+    each.type === 'QuorumHealthy' ? ({ ...each, status: 'False', reason: 'QuorumLost' } as const) : each,
+  );
+  const status = { ...cluster.status, conditions, removal };
+  world.kube.written = async (object) => {
+    world.deliver(object);
+    throw new KubeError('timeout', 'no response');
+  };
+  await expect(world.statuses.write(cluster, status, {})).rejects.toMatchObject({ code: 'timeout' });
+  await world.statuses.write(cluster, cluster.status, {});
+  expect(world.events).toEqual([]);
+  for (const _ of ['first', 'second']) await world.statuses.write({ ...cluster, status }, status, {});
+  expect(world.events.map(({ reason }) => reason)).toEqual(['QuorumLost']);
 });
 
 test('warns once of a voter that stays down, and not of pods that restart one after the other', async () => {
