@@ -60,7 +60,7 @@ const bedParts: readonly Part[] = [
     isNightlyOnly: true,
     // Up to Kubernetes 1.36, the StatefulSet controller ignores a failing pod below the next one. Seeds 577 and 980 suspend
     // the operator beside such a pod, and 145 commits the bypass annotation while the controller is in a long backoff.
-    // Seed 84120 fails until the status names a way out of an OnDelete rollout whose new credentials lock the operator out.
+    // In seed 84120, the new credentials of an OnDelete rollout lock the operator out.
     steps: [
       twinRuns(`1-100,145,84120,${twinSeeds.map(({ seed }) => seed).join()}`),
       twinRuns('101-200,577,980', 'oldest'),

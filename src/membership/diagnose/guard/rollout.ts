@@ -123,19 +123,19 @@ export function describeOnDelete(rolling: RolloutContext): Draft | undefined {
   const next = nextStep(recreatableFirst(leaderLast(outdated, rolling)), rolling);
   if (!next) return sentences(state, adviseUnheld(rolling));
   const { step, hold = firstFailure(evictionChecks, step, rolling) } = next;
-  const { namespace } = settings;
   // Without a quorum, no voters are known.
   if (hold?.kind === 'budget' && rolling.desiredBudget && rolling.context.raft.voters.length < 3) {
-    const patch = stepOf(
-      { kind: 'UseRollingUpdate', namespace, statefulSet: step.set.name },
-      { lead: 'To accept an outage, use RollingUpdate', form: 'parentheses', tail: ', and then bypass the guard.' },
-    );
+    const patch = rollingUpdateStep(step.set, { lead: 'To accept an outage, use RollingUpdate' }, rolling);
     return text`${state} A restart needs a spare voter. ${patch}`;
   }
   const advice = text`${state} ${restartStep(step.set, { lead: 'Run' }, rolling)}`;
+  if (rolling.context.state.problem?.reason === 'AdminUnauthorized') {
+    const condition = 'If no credentials work on both old and new pods';
+    return sentences(advice, rollingUpdateStep(step.set, { condition, lead: 'use RollingUpdate' }, rolling));
+  }
   if (hold) return hold.kind === 'budget' ? advice : sentences(advice, hold.message);
   const byHand = judgedStep(
-    { kind: 'EvictPod', namespace, pods: [step.pod.name] },
+    { kind: 'EvictPod', namespace: settings.namespace, pods: [step.pod.name] },
     { lead: 'To update the next pod without the plugin, evict it', form: 'parentheses', isWithoutPlugin: true },
     rolling,
   );
@@ -155,6 +155,14 @@ function adviseUnheld(rolling: RolloutContext): Draft | undefined {
 
 function restartStep({ name }: SetFacts, wording: Wording, { context }: GuardContext): Step {
   return stepOf({ kind: 'RestartOutdated', namespace: context.settings.namespace, statefulSet: name }, wording);
+}
+
+/** The guard holds the rolling update too, and then says what a bypass risks. */
+function rollingUpdateStep({ name }: SetFacts, wording: Wording, { context }: GuardContext): Step {
+  return stepOf(
+    { kind: 'UseRollingUpdate', namespace: context.settings.namespace, statefulSet: name },
+    { ...wording, form: 'parentheses', tail: ', and then bypass the guard.' },
+  );
 }
 
 /** A lower pod that has to be replaced first, but that Kubernetes recreates from the old template. */

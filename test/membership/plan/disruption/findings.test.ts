@@ -48,6 +48,13 @@ test('with OnDelete, an outage is not taken for a store without a spare voter', 
   expect(kindsOf(guard)).not.toContain('UseRollingUpdate');
 });
 
+test('with OnDelete, a store that rejects the credentials has a way out that needs none', () => {
+  const guard = rolling(3, { strategy: 'OnDelete' });
+  for (const pod of all) guard.world.responds(pod, { kind: 'failed', failure: 'unauthorized', message: '401' });
+  guard.settle();
+  expect(kindsOf(guard)?.slice(-2)).toEqual(['RestartOutdated', 'UseRollingUpdate']);
+});
+
 test('a waiting rollout is a finding even without a step', () => {
   const guard = rolling(3);
   guard.settle();
