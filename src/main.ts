@@ -32,6 +32,11 @@ import { processSamples } from './telemetry/process-samples.ts';
 
 /** Milliseconds until a slow shutdown is forced, before Kubernetes kills the process. */
 const stopTimeout = 9000;
+/**
+ * Milliseconds for V8's background compilations to end. One that needs a garbage collection would wait for the main thread,
+ * while `process.exit` waits for it (nodejs/node#54918).
+ */
+const exitDelay = 100;
 /** Milliseconds that `--check` waits for the caches to sync. */
 const checkTimeout = 20_000;
 
@@ -101,7 +106,7 @@ async function main(): Promise<void> {
   served.close();
   page?.close();
   log.info({}, 'Stopped');
-  process.exit(0);
+  setTimeout(() => process.exit(0), exitDelay);
 }
 
 /** Loads the status page's code only if the page is enabled. */
