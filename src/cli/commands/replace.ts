@@ -3,7 +3,7 @@ import { text } from '../../api/advice/text.ts';
 import { timeoutOf } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { verbatim } from '../io/layout.ts';
-import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import { CommandError, messageOf, verdictOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import type { Line } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
@@ -17,6 +17,7 @@ import { inOrder } from '../replace/request.ts';
 import { readBackups } from '../replace/run/kept-volumes.ts';
 import type { Backup } from '../replace/run/kept-volumes.ts';
 import { Replacer } from '../replace/run/replacer.ts';
+import { requireFree } from '../restart/lease.ts';
 
 export interface ReplaceFlags extends StoreFlags, PlanFlags {
   readonly pod: readonly string[];
@@ -52,8 +53,7 @@ export async function replace(session: Session, targets: Targets, flags: Replace
   const run: Run = { session, flags, report, reach: (message) => message };
   const { verdict, message } = await planAndRun(run, targets).then(
     (done) => ({ verdict: 'healthy', message: done }) as const,
-    (error: unknown) =>
-      ({ verdict: error instanceof Refusal ? 'findings' : 'unknown', message: run.reach(messageOf(error)) }) as const,
+    (error: unknown) => ({ verdict: verdictOf(error), message: run.reach(messageOf(error)) }) as const,
   );
   if (output) {
     terminal.printData({ ...report, verdict, message }, output);
@@ -61,7 +61,10 @@ export async function replace(session: Session, targets: Targets, flags: Replace
   }
   if (verdict === 'healthy') terminal.print([{ text: message, tone: verdict }]);
   else terminal.error(message);
-  terminal.print(report.keptVolumes.flatMap(backupLines));
+  for (const backup of report.keptVolumes) {
+    terminal.print(restoreLines(backup));
+    if (verdict === 'healthy') terminal.print(deletionLines(backup, flags));
+  }
   return verdict;
 }
 
@@ -77,18 +80,14 @@ async function planAndRun(run: Run, targets: Targets): Promise<string> {
   if (refusal) throw refusal;
   if (!output) terminal.print(report.plan.flatMap(planLines));
   await requirePermissions(session, preparation);
-  if (flags.dryRun) return dryRun(preparation);
+  if (flags.dryRun) {
+    await requireFree(preparation.leases);
+    return 'Dry run: nothing was changed.';
+  }
   const names = request.pods.join(', ');
   if (!flags.yes) requireYes(await session.prompt?.(`Replace ${names} in namespace ${namespace}? [y/N] `));
   await runUnderLeases(run, preparation);
   return flags.wait === false ? `Done. Replaced ${names}.` : `Done. Replaced, live and caught up: ${names}.`;
-}
-
-async function dryRun({ leases }: Preparation): Promise<string> {
-  const states = await Promise.all(leases.map(async (lease) => lease.read()));
-  if (states.some(({ isHeld }) => isHeld))
-    throw new Refusal('Another restart or replacement is running, or was killed.');
-  return 'Dry run: nothing was changed.';
 }
 
 async function runUnderLeases({ session, flags, report, reach }: Run, preparation: Preparation): Promise<void> {
@@ -125,12 +124,16 @@ function planLines({ pod, notes, losses }: PodPlan): readonly Line[] {
   return [`Plan for pod ${pod}:`, ...notes, ...losses.map((loss) => `May be lost: ${loss}`), ''];
 }
 
-function backupLines(backup: Backup<Message>): readonly Line[] {
+function restoreLines({ volume, pvc, claim }: Backup<Message>): readonly Line[] {
   return [
     '',
-    `The old data is on PersistentVolume ${backup.volume}. To get it back as PVC ${backup.pvc}, run:`,
-    verbatim(text`  ${backup.claim}`),
-    'To delete it, run:',
-    verbatim(text`  ${backup.delete}`),
+    `The old data is on PersistentVolume ${volume}. To get it back as PVC ${pvc}, run:`,
+    verbatim(text`  ${claim}`),
   ];
+}
+
+function deletionLines(backup: Backup<Message>, { wait }: ReplaceFlags): readonly Line[] {
+  const lead =
+    wait === false ? 'To delete it once the new member is live and has caught up, run:' : 'To delete it, run:';
+  return [lead, verbatim(text`  ${backup.delete}`)];
 }

@@ -5,7 +5,7 @@ import type { RestartPlan } from '../../membership/plan/disruption/restart/resta
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags, timeoutOf } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import { CommandError, messageOf, Refusal, verdictOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { table } from '../io/terminal.ts';
@@ -16,7 +16,7 @@ import { notesOf } from '../report/data.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { firstPoll } from '../restart/first-poll.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
-import { leasesOf } from '../restart/lease.ts';
+import { leasesOf, requireFree } from '../restart/lease.ts';
 import { stalledChange } from '../restart/operator-facts.ts';
 import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
 import { lostMember } from '../restart/rejoin.ts';
@@ -55,7 +55,7 @@ export async function restart(session: Session, { kind, names }: Targets, flags:
     (error: unknown) => {
       const evicted = report.evicted.length > 0 ? ` Evicted so far: ${report.evicted.join(', ')}.` : '';
       return {
-        verdict: error instanceof Refusal ? 'findings' : 'unknown',
+        verdict: verdictOf(error),
         message: reaching(text`${messageOf(error)}${evicted}`, viaStatefulSets({ named: names, flags })),
       } as const;
     },
@@ -106,8 +106,7 @@ async function planAndRun(
   if (hooks.length > 0 && (flags.yes || flags.dryRun) && !flags.allowPrestopHook) throw new Refusal(hookRefusal);
 
   if (flags.dryRun) {
-    if (earlier.some(({ isHeld }) => isHeld))
-      throw new Refusal('Another restart or replacement is running, or was killed.');
+    await requireFree(leases);
     if (next.kind === 'waiting') {
       const wait =
         lostMember(poll.cluster, selection)?.message ?? stalledChange(poll) ?? explain(next.message, poll.cluster);

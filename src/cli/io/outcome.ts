@@ -24,6 +24,11 @@ export class CommandError extends Error {
 /** A command that would change something found a reason not to. It counts as a finding. */
 export class Refusal extends CommandError {}
 
+/** The verdict of a command that has failed with this error. */
+export function verdictOf(error: unknown): Verdict {
+  return error instanceof Refusal ? 'findings' : 'unknown';
+}
+
 /** What to tell the user, with the steps of the error. */
 export function messageOf(error: unknown): Message {
   return error instanceof CommandError ? error.advice : wordsOf(error);

@@ -149,6 +149,13 @@ export function leasesOf(session: Session, { sets }: Snapshot): readonly Restart
   return [...sets.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)).map((set) => new RestartLease(session, set));
 }
 
+/** A real run would wait for a Lease that is held. */
+export async function requireFree(leases: readonly RestartLease[]): Promise<void> {
+  const states = await Promise.all(leases.map(async (lease) => lease.read()));
+  if (states.some(({ isHeld }) => isHeld))
+    throw new Refusal('Another restart or replacement is running, or was killed.');
+}
+
 function holderOf(lease: k8s.Lease | undefined): string | undefined {
   return textAt(lease, 'spec', 'holderIdentity');
 }

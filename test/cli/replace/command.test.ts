@@ -118,6 +118,7 @@ describe('--no-wait', () => {
     const world = World.of();
     const { verdict, out } = await world.replace('db-1', { ...yes, wait: false });
     expect([verdict, out]).toEqual(['healthy', expect.stringContaining('Done. Replaced db-1.')]);
+    expect(out).toContain('To delete it once the new member is live');
     expect(faultsAfterSuccess(world, 'db-1')).toEqual(['db-1 is not a live voter']);
   });
 
@@ -138,6 +139,7 @@ describe('after a run that timed out on the empty pod', () => {
       expect.stringMatching(/Run the same command again[^]*Timed out\. Pod db-1/),
     ]);
     expect(out).toContain('The old data is on PersistentVolume pv-db-1.');
+    expect(out).not.toContain('To delete it');
     world.recover();
     world.pass(pause);
     return world;
@@ -203,6 +205,28 @@ test.each([
   const { verdict, err } = await world.replace('db-1');
   expect([verdict, err]).toEqual(['unknown', expect.stringContaining(`Missing permission: ${permission}`)]);
   expect(JSON.stringify(world.state)).toBe(before);
+});
+
+test('a role that names only the pod and its PVC is enough', async () => {
+  const world = World.of();
+  world.api.allows = async ({ resource, name = '' }) =>
+    resource.plural === 'persistentvolumes' || ['db-1', 'data-db-1'].includes(name);
+  await world.replace('db-1');
+  expect(faultsAfterSuccess(world, 'db-1')).toEqual([]);
+});
+
+test('the plan of a run that continues lists only the remaining steps', async () => {
+  const world = await World.of().killedAfter('etcd remove', 'db-1');
+  expect((await world.replace('db-1')).out).toContain('Steps: delete its PVC, let Kubernetes recreate the pod.');
+});
+
+test('a refusal names the failure of port forwarding', async () => {
+  const forward = async () => Promise.reject(new Error('Port forwarding failed: the proxy refused the upgrade.'));
+  const { verdict, err } = await World.of().replace('db-1', yes, { forward });
+  expect([verdict, err]).toEqual([
+    'unknown',
+    expect.stringContaining('Pod db-0 was not reached. Port forwarding failed'),
+  ]);
 });
 
 test("a corrupt member's alarm is cleared after its removal, also by a later run", async () => {

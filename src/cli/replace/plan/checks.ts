@@ -1,7 +1,7 @@
 /** What holds back a replacement in any store. A replacement is a restart without the data, so the stop rule applies. */
 import { explain } from '../../../membership/diagnose/advice/explain.ts';
 import { step } from '../../../api/advice/step.ts';
-import { text } from '../../../api/advice/text.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import { stores } from '../../../api/stores.ts';
 import type { Store } from '../../../api/stores.ts';
 import { labelOf, someOf } from '../../../api/text.ts';
@@ -44,13 +44,17 @@ export function rolloutOf({ cluster, pod, inspection, operator, removed }: Subje
 }
 
 function quorumVerified(
-  { pod, cluster }: Subject,
+  { pod, cluster, inspection }: Subject,
   { context: { state }, desiredBudget }: RolloutContext,
 ): Objection | undefined {
   if (desiredBudget !== undefined) return undefined;
   const cause = (state.problem ?? state.disagreement)?.message ?? 'Another voter is impaired, or in another cluster.';
-  const message = text`No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume. ${explain(cause, cluster)}`;
-  return state.quorumHealthy === 'False' ? unsafe(message) : unverified(message);
+  const refusal = `No quorum is verified, so ${pod.name} may hold data that the others lack. Keep its volume.`;
+  if (state.quorumHealthy === 'False') return unsafe(sentences(refusal, explain(cause, cluster)));
+  // The store's error would only say that the connection was closed.
+  const [name, failure] = [...inspection.unreached].find(([each]) => each !== pod.name) ?? [];
+  const unreached = name !== undefined && `Pod ${name} was not reached. ${failure}`;
+  return unverified(sentences(refusal, unreached, explain(cause, cluster)));
 }
 
 /** Only the operator knows the cluster's history. Empty pods that formed a new cluster look healthy in a single query. */

@@ -2,6 +2,8 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { text } from '../../../api/advice/text.ts';
 import { persistentVolumeClaims, pods } from '../../../kube/resource.ts';
+import { ordinalIn } from '../../../membership/views/responses.ts';
+import { pvcsOf } from '../../../membership/views/volumes.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
 import { CommandError, Refusal } from '../../io/outcome.ts';
 import { Forbidden } from '../../kube/api.ts';
@@ -129,19 +131,20 @@ async function preparePod(pod: string, record: ReplacementRecord | undefined, in
   const isSamePlan = record?.podUid === subject.pod.uid && plan.losses.every((loss) => record.losses.includes(loss));
   return {
     ...known,
-    notes: [...held, ...plan.notes, describeSteps(plan, subject.volumes.data.length)],
+    notes: [...held, ...plan.notes, describeSteps(plan, subject)],
     losses: [...plan.losses, ...plan.unkept],
     ids: isSamePlan ? [...ids, plan.id] : [plan.id],
     removesMember: plan.procedure.removal !== undefined,
   };
 }
 
-function describeSteps({ procedure: { removal } }: Plan, pvcs: number): string {
+function describeSteps({ procedure: { removal } }: Plan, { pod, volumes }: Subject): string {
+  const pvcs = volumes.data.filter(({ isDeleting }) => !isDeleting).length;
   const steps = [
-    'stop the pod',
+    !pod.terminating && 'stop the pod',
     removal !== undefined && `remove member ${removal}`,
     pvcs > 0 && `delete its ${pvcs > 1 ? 'PVCs' : 'PVC'}`,
-    'let Kubernetes recreate it',
+    'let Kubernetes recreate the pod',
   ];
   return `Steps: ${steps.filter((each) => each !== false).join(', ')}.`;
 }
@@ -167,11 +170,22 @@ export function refusalOf(plans: readonly Prepared[], flags: PlanFlags): Command
 /** A missing permission must not show only after the pod has stopped. */
 export async function requirePermissions(
   { api, namespace }: Session,
-  { store, poll, plans }: Preparation,
+  { store, poll, plans, leases }: Preparation,
 ): Promise<void> {
-  for (const resource of [pods, persistentVolumeClaims])
-    for (const verb of ['patch', 'delete'])
-      if (!(await api.allows({ verb, resource, namespace }))) throw new Forbidden({ verb, resource, namespace });
+  // By name, because a role can be limited to these objects.
+  const objects = plans.flatMap(({ pod }) => [
+    { resource: pods, name: pod },
+    ...leases
+      .filter(({ set }) => ordinalIn(set.name, pod) !== undefined)
+      .flatMap(({ set }) => pvcsOf(set, pod))
+      .map((name) => ({ resource: persistentVolumeClaims, name })),
+  ]);
+  for (const object of objects) {
+    for (const verb of ['patch', 'delete']) {
+      const permission = { ...object, verb, namespace };
+      if (!(await api.allows(permission))) throw new Forbidden(permission);
+    }
+  }
   if (!plans.some(({ removesMember }) => removesMember)) return;
   const { kind } = (await store.onLeader(poll, async (node, driver) => driver.mayRemove(node))) ?? {};
   if (kind === 'unauthorized' || kind === 'forbidden' || kind === 'unsupported') throw removalRefusal(kind, poll);
