@@ -124,7 +124,8 @@ export const cases = {
   'evicted-for-storage': {
     ...pod(
       plainEtcd({
-        script: 'serve; sleep 10; dd if=/dev/zero of=/data/full bs=1M count=8; stay',
+        // After an exit status of 0, the kubelet can report the pod as Succeeded, without a reason.
+        script: `serve; trap 'exit 143' TERM; sleep 10; dd if=/dev/zero of=/data/full bs=1M count=8; sleep 3600 & wait $!`,
         resources: { limits: { 'ephemeral-storage': '4Mi' } },
       }),
       ended,

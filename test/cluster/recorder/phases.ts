@@ -37,7 +37,9 @@ function lastingPhases(recording: readonly Recorded[]): ReadonlySet<string> {
 /** What a status says about the pod and its containers, without names, times, messages and counts. */
 function phasesIn({ status }: Recorded): readonly string[] {
   const { phase, reason, initContainerStatuses = [], containerStatuses = [] } = status;
-  return [words('pod', phase, reason), ...[...initContainerStatuses, ...containerStatuses].map(phaseOf)];
+  // The kubelet deletes the containers of an evicted pod, sometimes before it has read how they ended.
+  const containers = reason === 'Evicted' ? [] : [...initContainerStatuses, ...containerStatuses];
+  return [words('pod', phase, reason), ...containers.map(phaseOf)];
 }
 
 function words(...parts: readonly (string | undefined)[]): string {
