@@ -150,8 +150,8 @@ export function leasesOf(session: Session, { sets }: Snapshot): readonly Restart
 }
 
 /** A real run would wait for a Lease that is held. */
-export async function requireFree(leases: readonly RestartLease[]): Promise<void> {
-  const states = await Promise.all(leases.map(async (lease) => lease.read()));
+export async function requireFree(all: readonly RestartLease[]): Promise<void> {
+  const states = await Promise.all(all.map(async (lease) => lease.read()));
   if (states.some(({ isHeld }) => isHeld))
     throw new Refusal('Another restart or replacement is running, or was killed.');
 }

@@ -128,11 +128,12 @@ export function describeOnDelete(rolling: RolloutContext): Draft | undefined {
     const patch = rollingUpdateStep(step.set, { lead: 'To accept an outage, use RollingUpdate' }, rolling);
     return text`${state} A restart needs a spare voter. ${patch}`;
   }
-  const advice = text`${state} ${restartStep(step.set, { lead: 'Run' }, rolling)}`;
-  if (rolling.context.state.problem?.reason === 'AdminUnauthorized') {
-    const condition = 'If no credentials work on both old and new pods';
-    return sentences(advice, rollingUpdateStep(step.set, { condition, lead: 'use RollingUpdate' }, rolling));
+  if (hasMixedCredentials(rolling)) {
+    const wording = { condition: 'If the update changes them', lead: 'use RollingUpdate' };
+    const patch = rollingUpdateStep(step.set, wording, rolling);
+    return text`${state} Only some pods accept the credentials, so a restart cannot verify a quorum. ${patch}`;
   }
+  const advice = text`${state} ${restartStep(step.set, { lead: 'Run' }, rolling)}`;
   if (hold) return hold.kind === 'budget' ? advice : sentences(advice, hold.message);
   const byHand = judgedStep(
     { kind: 'EvictPod', namespace: settings.namespace, pods: [step.pod.name] },
@@ -155,6 +156,10 @@ function adviseUnheld(rolling: RolloutContext): Draft | undefined {
 
 function restartStep({ name }: SetFacts, wording: Wording, { context }: GuardContext): Step {
   return stepOf({ kind: 'RestartOutdated', namespace: context.settings.namespace, statefulSet: name }, wording);
+}
+
+function hasMixedCredentials({ context: { state, raft } }: GuardContext): boolean {
+  return state.problem?.reason === 'AdminUnauthorized' && raft.views.length > 0;
 }
 
 /** The guard holds the rolling update too, and then says what a bypass risks. */

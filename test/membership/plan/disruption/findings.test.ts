@@ -48,11 +48,15 @@ test('with OnDelete, an outage is not taken for a store without a spare voter', 
   expect(kindsOf(guard)).not.toContain('UseRollingUpdate');
 });
 
-test('with OnDelete, a store that rejects the credentials has a way out that needs none', () => {
+test.each([
+  [2, 'UseRollingUpdate'],
+  [3, 'RestartOutdated'],
+])('with OnDelete and %i of 3 pods rejecting the credentials, the step is %s', (count, kind) => {
   const guard = rolling(3, { strategy: 'OnDelete' });
-  for (const pod of all) guard.world.responds(pod, { kind: 'failed', failure: 'unauthorized', message: '401' });
+  const rejected = { kind: 'failed', failure: 'unauthorized', message: '401' } as const;
+  for (const pod of all.slice(-count)) guard.world.responds(pod, rejected);
   guard.settle();
-  expect(kindsOf(guard)?.slice(-2)).toEqual(['RestartOutdated', 'UseRollingUpdate']);
+  expect(kindsOf(guard)).toEqual(['RestoreQuorum', kind]);
 });
 
 test('a waiting rollout is a finding even without a step', () => {
