@@ -103,7 +103,7 @@ export class BudgetWriter {
   /** Throws `StaleReadError` unless the RaftCluster owns the budget and it matches what the decision assumed. */
   async #read(
     cluster: CachedCluster,
-    { from, remainingVoters }: BudgetChange,
+    { from, requiredPods }: BudgetChange,
   ): Promise<k8s.PodDisruptionBudget | undefined> {
     const { client, budgets, stopping: signal } = this.#options;
     const key = { namespace: cluster.namespace, name: budgetNameOf(cluster.name) };
@@ -114,7 +114,7 @@ export class BudgetWriter {
     if (found) budgets.put(found);
     if ((found && found.ownerUid !== cluster.uid) || !isSameBudget(found?.budget, from))
       throw staleBudget(cluster, 'has changed since it was read');
-    if (remainingVoters) await this.#expectRunning(cluster, remainingVoters, object);
+    if (requiredPods) await this.#expectRunning(cluster, requiredPods, object);
     return object;
   }
 

@@ -69,10 +69,10 @@ export interface BudgetChange {
   readonly from: Budget | undefined;
   readonly to: Budget | undefined;
   /**
-   * Set if a running pod leaves the selector because these pods, by name and UID, are a quorum without it. The write is made
-   * only if none of them is being evicted, which the cache may not show yet.
+   * The write is made only if none of these pods, by name and UID, is being evicted, which the cache may not show yet. They are
+   * the pods that join the selector, and the quorum that remains if a running pod leaves it.
    */
-  readonly remainingVoters?: Budget['pods'];
+  readonly requiredPods?: Budget['pods'];
 }
 
 /** Takes one of the operator's own steps out of the budget, by raising `minAvailable` before it. */

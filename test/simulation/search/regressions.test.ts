@@ -41,6 +41,7 @@ test.each([
   ['a learner that never started may be removed from a stray cluster', -950_409],
   ['a new RaftCluster that has met only strays cannot know of a scaled-away member', -930_402],
   ['deleting a StatefulSet does not make a scaled-away voter desired', -940_036],
+  ['a pod whose eviction no cache shows yet does not join the budget', -116],
   ['a closed budget selects a voter that has started a cluster of its own', -842_059],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);

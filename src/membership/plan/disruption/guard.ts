@@ -113,12 +113,20 @@ function planWrites(guarded: GuardContext, exempt: string | undefined): Writes {
     return { safe, change: changeOf(storedBudget, safe) };
   }
   const safe = storedBudget && tightened(storedBudget, desiredBudget);
-  const precondition = safe && dropsRunningPod(safe, guarded) ? { remainingVoters: safe.pods } : {};
+  const isQuorumRequired = safe !== undefined && dropsRunningPod(safe, guarded);
   const tightening = changeOf(storedBudget, safe);
-  const change = tightening && { ...tightening, ...precondition };
+  const change = tightening && { ...tightening, ...(isQuorumRequired && { requiredPods: safe.pods }) };
   // What was reserved for a removal must stay reserved until it ends.
   if (context.inFlight || !changeOf(safe, desiredBudget)) return { safe, change };
-  return { safe, change, update: { kind: 'UpdateBudget', from: storedBudget, to: desiredBudget, ...precondition } };
+  // A pod could be evicted freely until it is selected, and the disruption controller may not have seen that either.
+  const required = [...desiredBudget.pods].filter(([pod]) => isQuorumRequired || safe?.pods.has(pod) === false);
+  const update = {
+    kind: 'UpdateBudget',
+    from: storedBudget,
+    to: desiredBudget,
+    requiredPods: new Map(required),
+  } as const;
+  return { safe, change, update };
 }
 
 /** Such a pod may be a live voter that the operator cannot read, and can be evicted as soon as it is not selected. */

@@ -77,7 +77,16 @@ test.each<[string, Change, number | undefined]>([
   const guard = guarded();
   change(guard.world);
   expect(guard.plan().change?.to?.pods.size).toBe(2);
-  expect(guard.plan().change?.remainingVoters?.size).toBe(voters);
+  expect(guard.plan().change?.requiredPods?.size).toBe(voters);
+});
+
+test('before a pod joins the budget, only that pod is confirmed', () => {
+  const guard = guarded();
+  guard.world.hangs('arc-2');
+  guard.settle();
+  guard.world.responds('arc-2', {});
+  const { action } = guard.plan();
+  expect(action?.kind === 'UpdateBudget' && [...(action.requiredPods?.keys() ?? [])]).toEqual(['arc-2']);
 });
 
 describe('under a budget that is too loose', () => {
