@@ -151,11 +151,11 @@ export const parts: readonly Part[] = [
     name: 'search',
     description: 'More random seeds, stale caches, lost watch events, and single and double crashes at every step',
     steps: [
-      suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
       suite('disruption guard: random seeds', RANDOM, '--guard', '--from=31', '--seeds=200'),
       suite('disruption guard: known failing seeds', 'test/known-failures/main.ts'),
-      suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
       suite('NATS with the disruption guard: random seeds', RANDOM, '--nats', '--guard', '--seeds=100'),
+      suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
+      suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
       suite('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
       withSmokeTest('stale caches', [`${SIMULATION}/stale/main.ts`], '--only=3'),
       withSmokeTest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], '--only=8a'),

@@ -20,7 +20,7 @@ export function monitor(node: NatsNode, path: string): HandlerResponse {
     case '/varz':
       return varz(node);
     case '/jsz':
-      return jsz(node, isListing({ path }));
+      return jsz(node, isListing({ path }), searchParams.has('consumers'));
     case '/healthz':
       return healthz(node, searchParams);
     case '/accountz':
@@ -45,14 +45,16 @@ function varz(node: NatsNode): HandlerResponse {
 }
 
 /** A server shows only the streams of which it is a peer. */
-function jsz(node: NatsNode, isDetailed: boolean): HandlerResponse {
+function jsz(node: NatsNode, isDetailed: boolean, withConsumers: boolean): HandlerResponse {
   const { id, cluster, held, isDisabled } = node;
   const used = cluster.streams.full.has(id) ? maxStorage : 0;
   const usage = { memory: 0, storage: used, reserved_memory: 0, reserved_storage: used };
   const config = { max_memory: 0, max_storage: maxStorage };
   if (isDisabled) return json(200, { ...usage, config, disabled: true, streams: 0, accounts: 0, total: 0 });
   const details = accounts.map((name) => {
-    const own = held.filter(({ account }) => account === name).map((each) => streamDetail(node, each));
+    const own = held
+      .filter(({ account }) => account === name)
+      .map((each) => ({ ...streamDetail(node, each), ...(withConsumers && consumerDetail(node, each)) }));
     return { name, id: name, ...(own.length > 0 && { stream_detail: own }) };
   });
   return json(200, {
@@ -92,6 +94,14 @@ function streamDetail({ id, cluster }: NatsNode, assignment: Assignment): object
       ...(desired && { desired: { replicas: desired.map(peerOf), ...status } }),
     },
   };
+}
+
+/** A server shows only the consumers that it runs. */
+function consumerDetail({ id, cluster }: NatsNode, { account, name: stream }: Assignment): object {
+  const details = [...(cluster.streams.find(account, stream)?.consumers ?? [])]
+    .filter(([, host]) => host === id)
+    .map(([name]) => ({ name, config: { durable_name: name, num_replicas: 1 }, cluster: { leader: id } }));
+  return details.length > 0 ? { consumer_detail: details } : {};
 }
 
 /** Each server has its name as a tag, so a stream selects several by excluding the others. */

@@ -42,6 +42,7 @@ test.each([
   ['a new RaftCluster that has met only strays cannot know of a scaled-away member', -930_402],
   ['deleting a StatefulSet does not make a scaled-away voter desired', -940_036],
   ['a pod whose eviction no cache shows yet does not join the budget', -116],
+  ['a pod without a PVC is not replaced while it runs the only replica of a consumer', -1_000_000_093],
   ['a closed budget selects a voter that has started a cluster of its own', -842_059],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
