@@ -113,7 +113,7 @@ spec:
                   message: 'is only supported for Etcd: members of other stores join automatically'
                   fieldPath: .scaling.addMembers
                 - rule: self.store.type in ['Etcd'] || !has(self.removal.lostDisks)
-                  message: 'is only supported for Etcd: members of other stores rejoin automatically with an empty volume'
+                  message: 'is only supported for Etcd: with other stores, use kubectl raft replace'
                   fieldPath: .removal.lostDisks
               properties:
                 store:

@@ -268,7 +268,7 @@ spec:
             summary: 'RaftCluster {{ $labels.namespace }}/{{ $labels.name }} is stalled: {{ $labels.reason }}.'
             description: >-
               The Stalled condition has been True for 5 minutes and needs manual action. Removals of dead voters may be
-              stopped. They continue if the reason is ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl
+              stopped. They continue if the reason is StoreAlarm, ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl
               describe raft {{ $labels.name }} -n {{ $labels.namespace }}` to see what to fix.
             runbook: docs/runbooks/stalled.md
 

@@ -263,8 +263,8 @@ const texts = {
       'Another client set the replicas of the StatefulSet to a value other than spec.replicas. The operator does ' +
       'not revert it.',
     remedy:
-      'Manage replicas in one place: remove the replica count from the other tool, or remove spec.replicas from ' +
-      'the RaftCluster.',
+      'Remove spec.replicas from the RaftCluster, or configure the other tool as in ' +
+      'docs/guides/scaling.md#other-writers-of-replicas. Deleting replicas from its manifest can reset them to 1.',
   },
   ScaleDownOneWay: {
     meaning:

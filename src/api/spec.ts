@@ -162,7 +162,7 @@ export const raftClusterSpec = withRules(
   },
   {
     cel: `${typeIn(volumeBound)} || !has(self.removal.lostDisks)`,
-    message: `is only supported for ${volumeBound.join(' and ')}: members of other stores rejoin automatically with an empty volume`,
+    message: `is only supported for ${volumeBound.join(' and ')}: with other stores, use kubectl raft replace`,
     holds: ({ store: { type }, removal: { lostDisks } }) => volumeBound.includes(type) || lostDisks === undefined,
     field: 'removal.lostDisks',
   },

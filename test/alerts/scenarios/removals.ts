@@ -50,7 +50,7 @@ export const removalScenarios = [
     annotations: {
       summary: 'RaftCluster db/arc is stalled: InvalidSpec.',
       description:
-        'The Stalled condition has been True for 5 minutes and needs manual action. Removals of dead voters may be stopped. They continue if the reason is ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl describe raft arc -n db` to see what to fix.',
+        'The Stalled condition has been True for 5 minutes and needs manual action. Removals of dead voters may be stopped. They continue if the reason is StoreAlarm, ScalingBlocked, ScalingOverruled or DisksUnseen. Run `kubectl describe raft arc -n db` to see what to fix.',
       runbook: 'docs/runbooks/stalled.md',
     },
   }),
