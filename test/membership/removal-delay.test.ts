@@ -80,6 +80,13 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       expect(inSeconds(timeUntilRemoved(world))).toBe(48);
     });
 
+    test('restarts at a sign of life from a leader whose followers cannot be read', () => {
+      const followers = ['arc-1', 'arc-2', 'arc-3'];
+      const world = justScaledDown().polledFor(30_000);
+      world.hangs(...followers).polledFor(4000, heartbeat);
+      expect(rowOf(world)).toMatchObject({ verdict: 'Blocked', reason: 'StillAlive' });
+    });
+
     test('restarts if the member responds from another pod', () => {
       const world = justScaledDown().set('other', { replicas: 1 }).responds('other-0', { memberId: 'arc-4' });
       world.polledFor(30_000).responds('other-0', { kind: 'notClustered', message: 'off' });

@@ -1,6 +1,7 @@
 import type { Facts, PodOrdinal, StoreTraits } from '../model/observation.ts';
 import type { ClusterState } from '../views/cluster-state.ts';
 import type { PodView } from '../views/leadership.ts';
+import type { RaftState } from '../views/raft-state.ts';
 import { ordinalKey } from './absence-timers.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
 import { longestGap } from './awake.ts';
@@ -43,20 +44,26 @@ interface Timers {
 
 interface Inputs {
   readonly facts: Facts;
+  readonly raft: RaftState;
   readonly state: ClusterState;
   readonly traits: StoreTraits;
 }
 
-/** Applies the leader's report to the timers of the absent `subjects`. Without a report, no timer changes. */
+/**
+ * Applies the leader's report to the timers of the absent `subjects`. Without a report, no timer changes. A leader whose
+ * quorum is not verified shows signs of life too: that quorum may rest on the very member that the operator cannot query.
+ */
 export function continueSilenceTimers(
   subjects: readonly Subject[],
   { awake, ...timers }: Timers & { readonly awake: Awake | undefined },
   inputs: Inputs,
 ): SilenceTimers {
-  const { leader } = inputs.state;
-  if (!leader || !awake || leader.view.recordsError !== undefined) return timers.silenceTimers;
-  const continued = new Map<string, SilenceTimer>();
-  for (const subject of subjects) {
+  const { leader } = inputs.raft;
+  if (!leader || leader.view.recordsError !== undefined) return timers.silenceTimers;
+  // Such a leader may be a stray, so it changes only the timers of the members that it has records of.
+  const isVerified = inputs.state.leader !== undefined;
+  const continued = new Map(isVerified ? [] : timers.silenceTimers);
+  for (const subject of subjects.filter(({ id }) => isVerified || leader.view.records.has(id))) {
     const absentSince = timers.absenceTimers.get(subject.absenceKey)?.since;
     if (absentSince === undefined) continue;
     const before = inheritedTimer(subject, absentSince, timers);
@@ -81,7 +88,11 @@ function inheritedTimer(subject: Subject, absentSince: number, timers: Timers): 
 function afterReport(
   id: string,
   before: SilenceTimer | undefined,
-  { leader, absentSince, awake }: { readonly leader: PodView; readonly absentSince: number; readonly awake: Awake },
+  {
+    leader,
+    absentSince,
+    awake,
+  }: { readonly leader: PodView; readonly absentSince: number; readonly awake: Awake | undefined },
   { facts, traits }: Inputs,
 ): SilenceTimer {
   const report = reportOn(id, leader, before?.report);
@@ -95,7 +106,7 @@ function afterReport(
     : report.queriedAt - absentSince <= longestGap && wasListed(id, facts);
   const watchedSince = isUnbroken ? (before?.since ?? absentSince) : report.respondedAt;
   return {
-    since: Math.max(watchedSince, awake.since, heardAt ?? -Infinity),
+    since: Math.max(watchedSince, awake?.since ?? -Infinity, heardAt ?? -Infinity),
     absentSince,
     heardAt,
     aliveAfter: contact?.aliveAfter ?? before?.aliveAfter,

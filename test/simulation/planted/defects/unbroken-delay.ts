@@ -10,13 +10,19 @@ export const unbrokenDelayDefects: readonly Defect[] = [
   {
     name: 'delay: not restarted by a sign of life',
     why: 'a member that is coming back is removed a moment after it was heard',
-    edits: [{ file: silenceTimers, find: 'awake.since, heardAt ?? -Infinity)', replace: 'awake.since)' }],
+    edits: [{ file: silenceTimers, find: ', heardAt ?? -Infinity)', replace: ')' }],
     likely: '65c',
   },
   {
     name: 'delay: runs while the store sleeps',
     why: 'a store that wakes in steps loses the members that start last',
-    edits: [{ file: silenceTimers, find: 'Math.max(watchedSince, awake.since,', replace: 'Math.max(absentSince,' }],
+    edits: [
+      {
+        file: silenceTimers,
+        find: 'Math.max(watchedSince, awake?.since ?? -Infinity,',
+        replace: 'Math.max(absentSince,',
+      },
+    ],
     likely: '65i',
   },
   {
@@ -37,7 +43,7 @@ export const unbrokenDelayDefects: readonly Defect[] = [
     edits: [
       {
         file: silenceTimers,
-        find: 'Math.max(watchedSince, awake.since,',
+        find: 'Math.max(watchedSince, awake?.since ?? -Infinity,',
         replace: 'Math.max(before ? watchedSince : absentSince,',
       },
     ],
