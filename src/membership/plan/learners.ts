@@ -1,4 +1,5 @@
 import { sentences } from '../../api/advice/text.ts';
+import type { Assessment } from '../assess/assessment.ts';
 import { rollingIn } from '../assess/min-safe-replicas.ts';
 import type { Refusal } from '../model/check.ts';
 import { symptom } from '../model/explanation.ts';
@@ -74,8 +75,16 @@ function isNeededFirst(scaling: ScalingContext): boolean {
   const last = lastMember(scaling);
   const voters = new Set(assessments.filter(({ suffrage }) => suffrage === 'Voter').map(({ target }) => target.pod));
   const staying = desiredPodsOf({ ...set, replicas: desired });
-  if (staying.every((pod) => voters.has(pod))) return last?.suffrage !== 'Voter' && holdsUpRollout(scaling);
+  if (staying.every((pod) => voters.has(pod)))
+    return last?.suffrage === 'Voter' ? waitsForEveryPod(last, scaling) : holdsUpRollout(scaling);
   return last ? last.suffrage === 'Voter' && last.live : !('action' in planStepDown(scaling));
+}
+
+/** The leader, or one of two voters, may have to stay until the pods that leave after it are live members too. */
+function waitsForEveryPod({ target, live }: Assessment, scaling: ScalingContext): boolean {
+  const { leader, voters } = scaling.context.raft;
+  const isNeeded = leader?.view.memberId === target.id || voters.length === 2;
+  return live && isNeeded && !('action' in planStepDown(scaling));
 }
 
 /** A last pod that is not a voter is never Ready, so the rollout waits for it while the step down waits for the rollout. */

@@ -193,6 +193,17 @@ test('a pod at any ordinal whose member was removed gets a new learner, which is
   expect(next(starts(world.after(601_000), 'arc-1'))).toBe('promote arc-1');
 });
 
+test.each([
+  ['is added first if the last pod leads', 'arc-4', 'add arc-3'],
+  ['is not added if the last pod can leave without it', 'arc-0', 'remove arc-4'],
+])('a pod without a member that a scale-down deletes later %s', (_, leader, action) => {
+  expect(next(addingMembers(3, 5).notMember('arc-3').hangs('arc-3').leader(leader))).toBe(action);
+});
+
+test('a pod without a member is added before one of two voters leaves', () => {
+  expect(next(addingMembers(1, 3).notMember('arc-1').hangs('arc-1'))).toBe('add arc-1');
+});
+
 test('a rolling update that waits for a non-voter’s pod does not keep it from being added and promoted', () => {
   const world = addingMembers(4, 4).notMember('arc-3').hangs('arc-3').event('arc', { rolling: 1 });
   expect(world.reconcile().action?.kind).toBe('AddLearner');

@@ -43,6 +43,9 @@ test.each([
   ['deleting a StatefulSet does not make a scaled-away voter desired', -940_036],
   ['a pod whose eviction no cache shows yet does not join the budget', -116],
   ['a pod without a PVC is not replaced while it runs the only replica of a consumer', -1_000_000_093],
+  ['a sign of life restarts the delay although the leader’s followers cannot be read', 4329],
+  ['a leader that cannot be verified shows that a member outlives its pod', 4176],
+  ['a scale-down of the leader first admits an empty pod that it waits for', 3531],
   ['a closed budget selects a voter that has started a cluster of its own', -842_059],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
