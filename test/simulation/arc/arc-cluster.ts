@@ -75,8 +75,8 @@ export class ArcCluster extends StoreCluster<ArcNode> {
 
   /** Raft contact that began less than a heartbeat interval ago need not have shown yet. */
   override wasHeard(listener: string, speaker: string, from: number, to: number): boolean {
-    const overRaft = (before: number): boolean => super.wasHeard(listener, speaker, from - before, to - before);
-    if (overRaft(0) && overRaft(heartbeatInterval)) return true;
+    const hasLasted = (at: number) => this.contacts.heardThroughout(listener, speaker, at - heartbeatInterval, at);
+    if (hasLasted(from) || hasLasted(to)) return true;
     const heardAt = this.nodes.get(listener)?.registry.entries.get(speaker)?.heartbeats?.heardAt(to);
     return heardAt !== undefined && heardAt >= from && heardAt <= to;
   }
