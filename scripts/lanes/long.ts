@@ -152,7 +152,7 @@ export const parts: readonly Part[] = [
     description: 'More random seeds, stale caches, lost watch events, and single and double crashes at every step',
     steps: [
       suite('disruption guard: random seeds', RANDOM, '--guard', '--from=31', '--seeds=200'),
-      suite('disruption guard: known failing seeds', 'test/known-failures/main.ts'),
+      suite('known failing seeds', 'test/known-failures/main.ts'),
       suite('NATS with the disruption guard: random seeds', RANDOM, '--nats', '--guard', '--seeds=100'),
       suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
       suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),

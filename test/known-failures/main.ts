@@ -1,7 +1,8 @@
 /** Runs the known failing seeds of the simulation. A seed fails here if it passes, or fails in another way. */
+import { replayCommand } from '../simulation/search/replay-command.ts';
 import { runSeed } from '../simulation/search/run-seed.ts';
 import { compareWith } from './compare.ts';
-import { guardSeeds } from './seeds.ts';
+import { simulatedSeeds } from './seeds.ts';
 
 const verdicts = {
   known: 'fails as expected',
@@ -11,15 +12,14 @@ const verdicts = {
 };
 
 let failed = 0;
-for (const entry of guardSeeds) {
-  const { violations } = await runSeed(-entry.seed);
+for (const entry of simulatedSeeds) {
+  const { violations } = await runSeed(entry.seed);
   const failures = violations.map(({ rule, message }) => `${rule}: ${message}`);
   const verdict = compareWith(entry, failures);
   console.log(`seed ${entry.seed} ${verdicts[verdict]}`);
   if (verdict === 'known') continue;
   failed++;
-  for (const line of [...failures, `node test/simulation/search/replay.ts --guard --whole ${entry.seed}`])
-    console.log(`  ${line}`);
+  for (const line of [...failures, `${replayCommand(entry.seed)} --whole`]) console.log(`  ${line}`);
 }
-console.log(`\n${guardSeeds.length - failed} passed, ${failed} failed`);
+console.log(`\n${simulatedSeeds.length - failed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

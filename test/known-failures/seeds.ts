@@ -18,23 +18,30 @@ const behindUnreadyPod =
   'Two pods run stray clusters. The guard gives one of them the fix, but that pod cannot rejoin, so the other waits ' +
   'until the user repairs it. With OrderedReady, Kubernetes waits for such a pod too. The store keeps its quorum.';
 
-/** Seeds of the simulation with the disruption guard: `node test/simulation/search/replay.ts --guard --whole SEED`. */
-export const guardSeeds: readonly KnownFailure[] = [
-  { seed: 841_122, failure: /^L3: the fixed template does not reach arc-reader-0:/, reason: unknownHistory },
-  { seed: 842_379, failure: /^L3: the fixed template does not reach arc-1-10:/, reason: unknownHistory },
-  { seed: 842_058, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
-  { seed: 930_240, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
-  { seed: 940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
-  { seed: 940_068, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+/** Seeds of the simulation: `node test/simulation/search/replay.ts --whole SEED`. Negative ones need `--guard` instead. */
+export const simulatedSeeds: readonly KnownFailure[] = [
   {
-    seed: 841_350,
+    seed: 3723,
+    failure: /^S21: arc-3 is removed, although operator-1 was shown that the leader heard it/,
+    reason:
+      'The process outlives its pod by 5 s, in which no read of the leader succeeds. The first report cannot date that ' +
+      'contact, and the first 15 s of a delay allow for this. The member had stopped when it was removed.',
+  },
+  { seed: -841_122, failure: /^L3: the fixed template does not reach arc-reader-0:/, reason: unknownHistory },
+  { seed: -842_379, failure: /^L3: the fixed template does not reach arc-1-10:/, reason: unknownHistory },
+  { seed: -842_058, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  { seed: -930_240, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  { seed: -940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  { seed: -940_068, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
+  {
+    seed: -841_350,
     failure: /^D6: \S+ evicts arc-1:/,
     reason:
       'The user restarts the only etcd voter with an empty data directory, and the operator takes the new cluster for ' +
       'the store. It later evicts an empty stray pod beside that cluster. Neither pod runs a member of the original one.',
   },
   {
-    seed: 840_334,
+    seed: -840_334,
     failure: /^S23: MembersInSync is True, although the pod of arc-1 is scaled away/,
     reason:
       'The user scales three Arc voters to one, and restarts that pod as an empty cluster of its own. Arc has no ' +

@@ -6,6 +6,8 @@
  */
 import { parseArgs } from 'node:util';
 
+import { compareWith } from '../../known-failures/compare.ts';
+import { simulatedSeeds } from '../../known-failures/seeds.ts';
 import { Counts } from '../world/counts.ts';
 import { absences } from './classes/absences.ts';
 import { disruptions } from './classes/disruptions.ts';
@@ -14,6 +16,7 @@ import { overlaps } from './classes/overlaps.ts';
 import { bypassFault } from './classes/rollouts.ts';
 import { streamFaults } from './classes/streams.ts';
 import { runSeeds, type Report } from './pool.ts';
+import { replayCommand } from './replay-command.ts';
 import { firstNatsSeed } from './shape.ts';
 import { faults } from './faults.ts';
 
@@ -46,7 +49,8 @@ await runSeeds({ from, count, sign: values.guard ? -1 : 1 }, (report) => {
   lasted += report.lasted;
   counts.merge(report.counts);
   ends.add(report.end);
-  if (report.violations.length > 0) {
+  if (isKnown(report)) console.log(`seed ${report.seed} fails as listed in test/known-failures/seeds.ts`);
+  else if (report.violations.length > 0) {
     failed++;
     describe(report);
   }
@@ -81,5 +85,12 @@ function rate(): string {
 function describe({ seed, violations }: Report): void {
   for (const { rule, at, message } of violations.slice(0, 3))
     console.log(`seed ${seed}: ${rule} at ${(at / 1000).toFixed(3)} s: ${message}`);
-  console.log(`  node test/simulation/search/replay.ts ${seed < 0 ? `--guard ${-seed}` : seed}`);
+  console.log(`  ${replayCommand(seed)}`);
+}
+
+/** `test/known-failures/main.ts` fails once such a seed passes. */
+function isKnown({ seed, violations }: Report): boolean {
+  const entry = simulatedSeeds.find((each) => each.seed === seed);
+  const failures = violations.map(({ rule, message }) => `${rule}: ${message}`);
+  return entry !== undefined && compareWith(entry, failures) === 'known';
 }
