@@ -50,7 +50,7 @@ interface Inputs {
 }
 
 /**
- * Applies the leader's report to the timers of the absent `subjects`. Without a report, no timer changes. A leader whose
+ * Applies the leader's report to the timers of the absent `subjects`. Without a report, no timer changes. A sole leader whose
  * quorum is not verified shows signs of life too: that quorum may rest on the very member that the operator cannot query.
  */
 export function continueSilenceTimers(
@@ -58,8 +58,8 @@ export function continueSilenceTimers(
   { awake, ...timers }: Timers & { readonly awake: Awake | undefined },
   inputs: Inputs,
 ): SilenceTimers {
-  const { leader } = inputs.raft;
-  if (!leader || leader.view.recordsError !== undefined) return timers.silenceTimers;
+  const { leader, claims } = inputs.raft;
+  if (!leader || claims.claimants.length > 1 || leader.view.recordsError !== undefined) return timers.silenceTimers;
   // Such a leader may be a stray, so it changes only the timers of the members that it has records of.
   const isVerified = inputs.state.leader !== undefined;
   const continued = new Map(isVerified ? [] : timers.silenceTimers);
