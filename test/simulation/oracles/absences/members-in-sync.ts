@@ -15,6 +15,8 @@ interface Poll {
   readonly members: readonly string[];
   readonly open: Set<Exchange>;
   activeAt: number;
+  /** False for the retries of a poll whose beginning was cut off by another write of the status. */
+  hasQueriedLeader: boolean;
 }
 
 /** S23: `MembersInSync` is not True after a poll that began while a member's pod was known to be scaled away. */
@@ -55,9 +57,11 @@ export class MembersInSync {
     const { now, store } = this.#world;
     const last = this.#polls.get(exchange.process.name);
     const continues = last !== undefined && (last.open.size > 0 || now - last.activeAt <= longestPause);
+    const members = store.committed.map(({ id }) => id);
     const poll = continues
       ? last
-      : { beganAt: now, members: store.committed.map(({ id }) => id), open: new Set<Exchange>(), activeAt: now };
+      : { beganAt: now, members, open: new Set<Exchange>(), activeAt: now, hasQueriedLeader: false };
+    poll.hasQueriedLeader ||= store.nodeAtOrigin(exchange.origin)?.raft.isLeader === true;
     poll.open.add(exchange);
     this.#polls.set(exchange.process.name, poll);
   }
@@ -73,7 +77,7 @@ export class MembersInSync {
       const isKnown = this.#sources.watches.scaledAwaySince(process.name, pod) < poll.beganAt;
       return isKnown && isScaledAway(this.#world, pod) && poll.members.includes(id) && this.#isManaged(id);
     });
-    if (!member || !this.#hasMetCluster) return;
+    if (!member || !poll.hasQueriedLeader || !this.#hasMetCluster) return;
     const { status } = JSON.parse(body) as ClusterObject;
     const condition = status?.conditions?.find(({ type }) => type === 'MembersInSync');
     if (condition?.status === 'True')
