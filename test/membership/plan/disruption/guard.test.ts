@@ -80,13 +80,16 @@ test.each<[string, Change, number | undefined]>([
   expect(guard.plan().change?.requiredPods?.size).toBe(voters);
 });
 
-test('before a pod joins the budget, only that pod is confirmed', () => {
-  const guard = guarded();
-  guard.world.hangs('arc-2');
+test.each([
+  ['only that pod is confirmed', [], ['arc-4']],
+  ['and a running one leaves it, all its pods are confirmed', ['arc-3'], ['arc-0', 'arc-1', 'arc-2', 'arc-4']],
+])('before a pod joins the budget, %s', (_, hanging, confirmed) => {
+  const guard = guarded(5);
+  guard.world.hangs('arc-4');
   guard.settle();
-  guard.world.responds('arc-2', {});
+  guard.world.responds('arc-4', {}).hangs(...hanging);
   const { action } = guard.plan();
-  expect(action?.kind === 'UpdateBudget' && [...(action.requiredPods?.keys() ?? [])]).toEqual(['arc-2']);
+  expect(action?.kind === 'UpdateBudget' && [...(action.requiredPods?.keys() ?? [])]).toEqual(confirmed);
 });
 
 describe('under a budget that is too loose', () => {
