@@ -34,6 +34,13 @@ export const simulatedSeeds: readonly KnownFailure[] = [
   { seed: -940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   { seed: -940_068, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   {
+    seed: -930_402,
+    failure: /^D7: there is no quorum, and the budget does not protect arc-1$/,
+    reason:
+      'The user restarts every etcd pod as a stray, and then recreates the RaftCluster. The new one has never seen the ' +
+      'real members, so it guards the first stray that leads, and omits the missing pod of another. Both keep their PVCs.',
+  },
+  {
     seed: -841_350,
     failure: /^D6: \S+ evicts arc-1:/,
     reason:

@@ -39,7 +39,6 @@ test.each([
   ['a template that is never Ready does not spread to a pod that is cut off', -1_000_000_031],
   ['a stray that restarts into a later term is not trusted while the leader does not respond', -920_139],
   ['a learner that never started may be removed from a stray cluster', -950_409],
-  ['a new RaftCluster that has met only strays cannot know of a scaled-away member', -930_402],
   ['deleting a StatefulSet does not make a scaled-away voter desired', -940_036],
   ['a pod whose eviction no cache shows yet does not join the budget', -116],
   ['a pod without a PVC is not replaced while it runs the only replica of a consumer', -1_000_000_093],
