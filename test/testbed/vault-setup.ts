@@ -22,11 +22,12 @@ export async function unsealVault(node: VaultNode, key: string): Promise<number>
   return sealed ? Date.now() + JOIN_TIME : Infinity;
 }
 
-/** Mounts `secret`, and creates the operator's token with the policy of the store page. */
+/** Mounts `secret`, and creates the operator's token with the policy of the store page. An attempt that failed can be repeated. */
 export async function configureVault(root: VaultNode, { id, policy }: { id: string; policy: string }): Promise<void> {
   const rules = blocksOf('docs/stores/vault.md').find(({ text }) => text.startsWith('path "sys/'));
   await root.call('POST', 'sys/storage/raft/autopilot/configuration', { server_stabilization_time: '1s' });
-  await root.call('POST', 'sys/mounts/secret', { type: 'kv' });
+  const mounts = await root.call<{ data: object }>('GET', 'sys/mounts');
+  if (!('secret/' in mounts.data)) await root.call('POST', 'sys/mounts/secret', { type: 'kv' });
   await root.call('POST', `sys/policies/acl/${policy}`, { policy: rules?.text });
   await root.call('POST', 'auth/token/create-orphan', { id, policies: [policy], period: '24h' });
 }

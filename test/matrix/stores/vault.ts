@@ -11,6 +11,7 @@ import { Certificates } from './certificates.ts';
 import type { MatrixStore, StoreOptions } from './store.ts';
 
 const TLS = '/vault/tls';
+const TOKEN = { id: 'old-token', policy: 'raftcluster-operator' };
 /** Milliseconds. */
 const UNSEAL_INTERVAL = 500;
 
@@ -60,6 +61,7 @@ export class Vault implements MatrixStore {
   }
 
   async prepare(): Promise<void> {
+    if (!this.#isConfigured) throw new Error("the operator's token does not exist");
     const [pod] = this.#site.running();
     const voters = pod ? await this.nodeOf(pod).voters() : [];
     if (voters.length < this.voters.length) throw new Error(`the voters are only ${voters.join(', ')}`);
@@ -109,8 +111,19 @@ export class Vault implements MatrixStore {
     const unverified = new VaultNode(pod.address, { token: '', scheme: this.#hasTls ? 'https' : 'http' });
     if ((this.#unsealAt.get(pod.pid) ?? 0) <= Date.now())
       this.#unsealAt.set(pod.pid, await unsealVault(unverified, this.#keys.unsealKey));
-    if (!isFirst || this.#isConfigured) return;
-    await configureVault(this.nodeOf(pod), { id: 'old-token', policy: 'raftcluster-operator' });
-    this.#isConfigured = true;
+    if (isFirst && !this.#isConfigured) await this.#configure(this.nodeOf(pod));
+  }
+
+  /**
+   * Vault revokes a token that is used before its lease is stored (`lookupInternal` in its `token_store.go`), and the
+   * operator may already be sending this one. So only a later round, which finds the token, ends the attempts.
+   */
+  async #configure(root: VaultNode): Promise<void> {
+    try {
+      await root.call('POST', 'auth/token/lookup', { token: TOKEN.id });
+      this.#isConfigured = true;
+    } catch {
+      await configureVault(root, TOKEN);
+    }
   }
 }
