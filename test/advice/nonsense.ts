@@ -47,6 +47,14 @@ function sentencesIn(path: string, source: string): readonly Span[] {
         callee.type === 'MemberExpression' && callee.property.type === 'Identifier' && callee.property.name;
       if (method === 'includes' || method === 'startsWith' || method === 'endsWith') searchesFor(...values);
     },
+    // A driver also looks its store's errors up in tables: `[[error, value], …]`.
+    ArrayExpression({ elements }) {
+      if (!path.startsWith('src/stores/')) return;
+      for (const entry of elements) {
+        const key = entry?.type === 'ArrayExpression' && entry.elements.length === 2 && entry.elements[0];
+        if (key) searchesFor(key);
+      }
+    },
     BinaryExpression({ operator, right }) {
       if (operator === '===' || operator === '!==') searchesFor(right);
     },

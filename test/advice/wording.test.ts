@@ -46,3 +46,9 @@ test('a search for one of our sentences no longer finds it, but a driver still k
   expect(searched).not.toBe(sentence);
   expect(reworded('src/stores/a.ts', search)).toBe(search);
 });
+
+test("a driver's table keeps the store's error as its key, and our remedy becomes nonsense", () => {
+  const table = "[['etcdserver: user name is empty', 'Set a user name']]";
+  expect(reworded('src/stores/a.ts', table)).toMatch(/^\[\['etcdserver: user name is empty', '(?!Set)/);
+  expect(reworded('src/kube/a.ts', table)).not.toContain('user name is empty');
+});
