@@ -8,7 +8,7 @@ import type { Edit } from './defect.ts';
 
 export const root = new URL('../../../', import.meta.url).pathname;
 /** The searches and everything that they import. */
-const parts = ['src', 'test/scenarios', 'test/simulation', 'package.json'];
+const parts = ['src', 'test/scenarios', 'test/simulation', 'test/known-failures', 'package.json'];
 
 /** A temporary copy of the operator and its searches, with one defect. */
 export class DamagedCopy {
