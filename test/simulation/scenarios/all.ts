@@ -59,6 +59,7 @@ import { tornRead } from './views/22-torn-read.ts';
 import {
   bootstrappedAgain,
   laterTerm,
+  laterTermWithoutLeaderPod,
   newHistory,
   onlySecondCluster,
   secondCluster,
@@ -188,6 +189,7 @@ export const scenarios: readonly Scenario[] = [
   newHistory,
   bootstrappedAgain,
   laterTerm,
+  laterTermWithoutLeaderPod,
   simulated(notClusteredPod),
   simulated(foreignVoter),
   foreignNamesake,

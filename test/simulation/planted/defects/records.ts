@@ -110,7 +110,7 @@ export const recordDefects: readonly Defect[] = [
     name: 'absence shown by a leader that is behind',
     why: 'a first pod that bootstrapped itself leads a cluster without the member, too',
     edits: [{ file: record, find: ' || isBehind(committed, record, context)) return', replace: ') return' }],
-    likely: '23e',
+    likely: '23f',
   },
   {
     name: 'clean-ups never ended',

@@ -32,10 +32,10 @@ export const unbrokenDelayDefects: readonly Defect[] = [
     likely: '65d',
   },
   {
-    name: 'delay: bridges any gap between two leaders',
-    why: 'only the former leader knows that it heard the member',
+    name: 'delay: bridges a gap between two terms',
+    why: 'only the leader in between knows that it heard the member',
     edits: [{ file: silenceTimers, find: 'last.leadership === next.leadership && ', replace: '' }],
-    likely: '65e',
+    likely: '65l',
   },
   {
     name: 'delay: taken over from the time as a standby',

@@ -81,6 +81,23 @@ const unwatched = scenario(
   },
 );
 
+/** It fails on Vault: see `test/known-failures/seeds.ts`. */
+const interimLeader = scenario(
+  '65l',
+  'a member is heard while the operator is paused, by a leader that then gives way to the former one',
+  { except: 'Vault', spec },
+  async (stage) => {
+    const node = await scaleAwayFrozen(stage);
+    const { leader = '' } = stage.store;
+    await stage.pass(delay / 6);
+    stage.operator.process.pause(delay * 0.6);
+    await stage.store.leadBy(leader === 'arc-1' ? 'arc-2' : 'arc-1');
+    await heardBriefly(stage, node);
+    await stage.store.leadBy(leader);
+    await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+  },
+);
+
 const beforeTakeover = scenario(
   '65f',
   'a member is heard just before a standby operator takes over',
@@ -155,6 +172,7 @@ export const unbrokenDelay: readonly Scenario[] = [
   wakeUp('65i', 2),
   newLeader('65j', 60),
   newLeader('65k', 10),
+  interimLeader,
 ];
 
 /** Scales arc-4 away, while its process survives in a frozen state. */

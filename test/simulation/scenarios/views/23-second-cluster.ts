@@ -71,21 +71,21 @@ export const laterTerm = scenario(
   async (stage) => {
     await removalHangs(stage);
     for (const pod of real) stage.pods.freeze(pod);
-    stage.pods.release('arc-0');
-    const leads = (after: number) => {
-      const raft = stage.world.store.node('arc-0')?.raft;
-      return raft?.isLeader === true && raft.disk.term > after;
-    };
-    await stage.until('the second cluster', () => leads(0));
-    while (!leads(Number(stage.status.term))) {
-      const { term } = stage.store.node('arc-0').raft.disk;
-      stage.pods.crash('arc-0');
-      await stage.until('its next term', () => leads(term));
-    }
-    await stage.polls(6);
-    stage.expect(stage.status.removal?.member === 'arc-4', 'the removal is no longer in flight');
-    stage.expectRemovals();
-    stage.expectDeletes(['arc-4']);
+    await laterTermProvesNothing(stage);
+  },
+);
+
+export const laterTermWithoutLeaderPod = scenario(
+  '23f',
+  "only a second cluster with a higher term responds during a removal, and the former leader's pod is replaced",
+  { ...options, store: 'Arc' },
+  async (stage) => {
+    await removalHangs(stage);
+    for (const pod of real) stage.pods.freeze(pod);
+    // While that pod runs, a sole voter is not trusted at all. Without it, only the commit index shows the second cluster.
+    stage.pods.hold('arc-2');
+    stage.pods.deleteByForce('arc-2');
+    await laterTermProvesNothing(stage);
   },
 );
 
@@ -149,6 +149,25 @@ async function removalHangs(stage: Stage): Promise<void> {
   stage.store.ungraceful();
   stage.scale(4);
   await stage.deletion('arc-4');
+}
+
+/** arc-0 returns empty, and restarts until it leads a later term than the recorded one. The removal stays in flight. */
+async function laterTermProvesNothing(stage: Stage): Promise<void> {
+  stage.pods.release('arc-0');
+  const leads = (after: number) => {
+    const raft = stage.world.store.node('arc-0')?.raft;
+    return raft?.isLeader === true && raft.disk.term > after;
+  };
+  await stage.until('the second cluster', () => leads(0));
+  while (!leads(Number(stage.status.term))) {
+    const { term } = stage.store.node('arc-0').raft.disk;
+    stage.pods.crash('arc-0');
+    await stage.until('its next term', () => leads(term));
+  }
+  await stage.polls(6);
+  stage.expect(stage.status.removal?.member === 'arc-4', 'the removal is no longer in flight');
+  stage.expectRemovals();
+  stage.expectDeletes(['arc-4']);
 }
 
 /** The given pods leave gracefully one by one and lose their disks. Their replacements are held back. */
