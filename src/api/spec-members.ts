@@ -69,7 +69,7 @@ export const removal = z
       }),
     delay: durationField(
       'How long a member must be without its pod and silent, while the store has a leader, before it can be removed. ' +
-        'Scaling back up during the delay leaves the store unchanged.',
+        'An outage pauses the delay. Scaling back up during the delay leaves the store unchanged.',
       '60s',
       { from: '10s', to: '1h' },
     ),

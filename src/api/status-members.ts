@@ -22,6 +22,25 @@ const selfReport = z
       'reports its state, or does not respond.',
   });
 
+const hash = z.string().min(1).max(64);
+
+const silence = z.object({
+  seconds: count.meta({ description: 'Seconds of silence that count toward the delay, rounded down to tens.' }),
+  absence: hash.meta({ description: 'Hash that identifies this absence and its StatefulSets.' }),
+  generations: z
+    .array(count)
+    .max(limits.sets + 1)
+    .meta({
+      description:
+        'Generations of those StatefulSets, and of the RaftCluster if the member is decommissioned. If the next ' +
+        'operator leader finds that one was skipped, it starts the delay again.',
+    }),
+  reporterUid: z.string().min(1).max(64).meta({ description: 'UID of the pod whose records showed the silence.' }),
+  lastHeard: hash.meta({ description: 'Hash of the last heartbeat or byte count that this pod had from the member.' }),
+});
+
+export type StoredSilence = z.infer<typeof silence>;
+
 const member = z.object({
   id: memberId.meta({ description: 'Member ID in the Raft configuration.' }),
   name: z.string().min(1).max(limits.memberId).optional().meta({
@@ -77,6 +96,9 @@ const member = z.object({
     description:
       'When the current wait ends, if the member only waits for the removal delay, a retry backoff or the hourly ' +
       'limit.',
+  }),
+  silence: silence.optional().meta({
+    description: 'Progress of spec.removal.delay, from which the next operator leader continues.',
   }),
   departure: z
     .string()

@@ -11,6 +11,7 @@ import type { Moment, Observation } from '../membership/model/observation.ts';
 import { pollIntervalOf } from '../membership/model/settings.ts';
 import { closing, closingOnChange } from '../membership/plan/disruption/budget/closed-budget.ts';
 import type { Context } from '../membership/state/context.ts';
+import { onStandby } from '../membership/state/memory.ts';
 import type { Memory } from '../membership/state/memory.ts';
 import { fenceWindow } from '../membership/state/verify-removal.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -151,10 +152,10 @@ export class Reconciler {
     return noRequeue;
   }
 
-  /** A standby maintains the absence timers. It does not poll the store, so the removal delay restarts after a takeover. */
+  /** A standby maintains the absence timers. It does not poll the store, so a takeover resumes the delay from the status. */
   #reconcileOnStandby(cluster: CachedCluster): ReconcileResult {
     const context = this.#cachedContext(cluster);
-    if (context) this.#remember(cluster, context);
+    if (context) this.#remember(cluster, { memory: onStandby(context.memory) });
     return noRequeue;
   }
 

@@ -81,19 +81,24 @@ function pacedVerification({ attempt, until }: InFlight, now: number): number {
   return paced(now - (attempt.sentAt ?? attempt.seenAt), verifySoonest, now < until ? verifyLatest : latest);
 }
 
-/** When the leader must report on each absent member again, so that its silence timer has no break. */
+/** The time before and after a break counts only from report to report, so a store in trouble is polled this often. */
+const troubledInterval = longestSilence / 2;
+
+/** When the leader must report on each absent member again, so that its silence timer runs. */
 function nextReports(context: Context): readonly number[] {
   const { memory, state, settings, traits, now } = context;
-  if (memory.absenceTimers.size === 0 || !state.leader) return [];
+  if (memory.absenceTimers.size === 0) return [];
+  if (!state.leader) return [now.monotonic + troubledInterval];
   const hasFailed = state.leader.view.recordsError !== undefined;
   return recordedTargets(context).flatMap((target) => {
     if (!memory.absenceTimers.has(target.absenceKey) || !memory.awake) return [];
-    if (hasFailed) return now.monotonic + longestSilence / 2;
+    if (hasFailed) return now.monotonic + troubledInterval;
     const timer = silenceTimerOf(target, memory);
     if (!timer) return now.monotonic + soonest;
-    // After the delay, a leader change may restart it. That costs less than polling a blocked member's store forever.
-    const isOver = now.monotonic >= timer.since + settings.delay;
-    return isOver && isCumulative(timer.report, traits) ? [] : now.monotonic + longestSilence;
+    if (now.monotonic < timer.since + settings.delay)
+      return now.monotonic + (timer.resumedAt === undefined ? longestSilence : troubledInterval);
+    // After the delay, a missed election costs less than polling a blocked member's store forever.
+    return isCumulative(timer.report, traits) ? [] : now.monotonic + longestSilence;
   });
 }
 

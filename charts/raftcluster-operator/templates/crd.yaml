@@ -621,8 +621,8 @@ spec:
                     delay:
                       description:
                         'How long a member must be without its pod and silent, while the store has a leader, before it can be
-                        removed. Scaling back up during the delay leaves the store unchanged. Range: 10s to 1h. Default:
-                        60s.'
+                        removed. An outage pauses the delay. Scaling back up during the delay leaves the store
+                        unchanged. Range: 10s to 1h. Default: 60s.'
                       type: string
                       default: 60s
                       x-kubernetes-int-or-string: true
@@ -1011,6 +1011,48 @@ spec:
                           limit.
                         type: string
                         format: date-time
+                      silence:
+                        description: Progress of spec.removal.delay, from which the next operator leader continues.
+                        type: object
+                        required:
+                          - seconds
+                          - absence
+                          - generations
+                          - reporterUid
+                          - lastHeard
+                        properties:
+                          seconds:
+                            description: Seconds of silence that count toward the delay, rounded down to tens.
+                            type: integer
+                            minimum: 0
+                            maximum: 2147483647
+                            format: int32
+                          absence:
+                            description: Hash that identifies this absence and its StatefulSets.
+                            type: string
+                            minLength: 1
+                            maxLength: 64
+                          generations:
+                            description:
+                              Generations of those StatefulSets, and of the RaftCluster if the member is decommissioned. If the next
+                              operator leader finds that one was skipped, it starts the delay again.
+                            type: array
+                            maxItems: 17
+                            items:
+                              type: integer
+                              minimum: 0
+                              maximum: 2147483647
+                              format: int32
+                          reporterUid:
+                            description: UID of the pod whose records showed the silence.
+                            type: string
+                            minLength: 1
+                            maxLength: 64
+                          lastHeard:
+                            description: Hash of the last heartbeat or byte count that this pod had from the member.
+                            type: string
+                            minLength: 1
+                            maxLength: 64
                       departure:
                         description: NATS and Weaviate only. Identifies the current absence of the member’s pod, for
                           spec.removal.acceptDataLoss. It changes when the pod returns, the StatefulSet’s spec changes

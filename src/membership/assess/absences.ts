@@ -73,7 +73,9 @@ export function absencesIn(
   }
   for (const named of decommissioned(context)) {
     const target = targetOf({ ...named, kind: 'voter', address: '' }, facts, settings);
-    const isAbsent = [outOfRange, specObserved, podGone].every((check) => check(target, context) === undefined);
+    // A rollout changes the spec too. Only a spec that desires the pod ends an absence that has begun.
+    const checks = before.has(target.absenceKey) ? [outOfRange, podGone] : [outOfRange, specObserved, podGone];
+    const isAbsent = checks.every((check) => check(target, context) === undefined);
     if (target.decommission === 'open' && isAbsent) absences.set(target.absenceKey, absenceOf(target, facts));
   }
   for (const key of lostDisksIn(context, before)) absences.set(key, diskAbsence);
@@ -88,7 +90,7 @@ function lostDisksIn(
   absenceTimers: AbsenceTimers,
 ): readonly string[] {
   if (!settings.removesLostDisks) return [];
-  return raft.configuration
+  return knownMembers(facts, raft.configuration)
     .map((member) => memberTarget(member, facts, settings))
     .filter((target) => hasLostDisk(target, { facts, memory: { absenceTimers } }))
     .map(({ absenceKey }) => absenceKey);

@@ -1,3 +1,5 @@
+import type { Member } from '../model/evidence.ts';
+import { knownMembers } from '../model/identity.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { isCrashLooping } from '../model/observation.ts';
 import type { Facts, PodFacts, RememberedDisk, Volume } from '../model/observation.ts';
@@ -26,12 +28,16 @@ export function disksOfInterest(
   settings: Settings,
   { leader, configuration, views }: RaftState,
 ): DisksOfInterest {
-  if (!settings.removesLostDisks || !leader) return { pods: [], volumes: [] };
+  if (!settings.removesLostDisks) return { pods: [], volumes: [] };
   const moved = views.filter(({ view, podUid }) => {
     const isMember = configuration.some(({ id }) => id === view.memberId);
-    return isMember && podUid !== knownDisk(view.memberId, facts)?.podUid;
+    return leader !== undefined && isMember && podUid !== knownDisk(view.memberId, facts)?.podUid;
   });
-  const maybeLost = configuration.flatMap((member) => {
+  // An outage must not restart the removal delay of a disk that is known to be lost.
+  const isLeaving = ({ id }: Member) =>
+    facts.cluster.status.members?.some((row) => row.id === id && row.verdict !== 'Keep');
+  const members = leader ? configuration : knownMembers(facts, configuration).filter(isLeaving);
+  const maybeLost = members.flatMap((member) => {
     const { formerDisk, pod } = memberTarget(member, facts, settings);
     return formerDisk ? [{ pod: String(pod), volumes: formerDisk.volumes }] : [];
   });

@@ -1,4 +1,4 @@
-/** The removal delay: a member has been undesired and silent for all of it, without a break, while the store was awake. */
+/** The removal delay: a member has been observed to be undesired and silent for all of it, while the store was awake. */
 import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
@@ -10,6 +10,7 @@ import type { Context } from '../state/context.ts';
 import { isDeletedByLastStep } from '../state/planned-removal.ts';
 import { longestSilence, silenceIn } from '../state/signs-of-life.ts';
 import { delayStartOf, silenceTimerOf } from '../state/silence-timers.ts';
+import { storedSilenceOf } from '../state/stored-silence.ts';
 import type { Target } from '../state/target.ts';
 import { inNoOtherPod } from './anonymous-checks.ts';
 import { decommissionSpent } from './identity-checks.ts';
@@ -43,18 +44,38 @@ export function notHeard(target: Target, { facts, memory, now }: Context): Refus
 /** The delay if the operator's own step deleted the pod. It leaves time to revert `spec.replicas`. Milliseconds. */
 const plannedDelay = 5000;
 
+/** The silence after a break in which any member that runs reaches the leader: three heartbeats. Milliseconds. */
+const freshSilence = 15_000;
+
 /**
- * Passes once the member's silence timer has run for the removal delay. If the leader cannot report on the member, this
- * passes when its pod has been absent for that long, and `leaderAccepts` or `noHeartbeat` names the cause.
+ * Passes once the member's silence timer has run for the removal delay, and for `freshSilence` since the last break. During
+ * a break, this passes when the delay would have ended, and `leaderAccepts` or `noHeartbeat` names the cause.
  */
 export function delayElapsed(target: Target, context: Context): Refusal | undefined {
   const { memory, settings, now } = context;
   const since = delayStartOf(target, memory);
   if (since === undefined) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
   const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
-  const until = since + delay;
+  const until = Math.max(since + delay, (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence);
   if (now.monotonic >= until) return undefined;
-  return refuse('Waiting', 'Settling', describeWait(target, delay, context), until);
+  const message = now.monotonic < since + delay ? describeWait(target, delay, context) : afterBreak;
+  return refuse('Waiting', 'Settling', message, until);
+}
+
+const afterBreak =
+  `The removal delay has passed. Waiting for ${freshSilence / 1000}s of silence since the last election, outage or ` +
+  'operator restart.';
+
+/** Says why the member's removal delay is not running. Undefined if it runs or has ended, or the member has none. */
+export function describePause(target: Target, context: Context): string | undefined {
+  const { memory, settings, state } = context;
+  if (!memory.absenceTimers.has(target.absenceKey)) return undefined;
+  const stored = (storedSilenceOf(target, context)?.seconds ?? 0) * 1000;
+  if ((silenceTimerOf(target, memory)?.observed ?? stored) >= settings.delay) return undefined;
+  if (state.leader?.view.recordsError !== undefined)
+    return 'The removal delay is paused until the leader reports which members it hears from.';
+  if (state.leader || memory.awake) return undefined;
+  return `The removal delay is paused until the store has a verified leader (${state.problem.reason}).`;
 }
 
 function describeWait(target: Target, delay: number, { memory, settings, raft }: Context): string {
@@ -62,7 +83,6 @@ function describeWait(target: Target, delay: number, { memory, settings, raft }:
     return `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`;
   const cause = target.formerDisk ? 'Volume was lost' : 'Pod was deleted';
   const wait = `${delay / 1000}s${delay === settings.delay ? ' (spec.removal.delay)' : ''}`;
-  if (!memory.awake) return `${cause}. The wait of ${wait} starts once the store has a verified leader.`;
   return silenceTimerOf(target, memory)?.heardAt === undefined
     ? `${cause}. Waiting ${wait} before removing its member.`
     : `${cause}, but the leader has heard from its member since. Waiting for ${wait} of silence before removing it.`;

@@ -53,7 +53,7 @@ export function isDead(target: Target, context: Context): boolean {
   if (!target.podOrdinal && target.decommission !== 'open') return false;
   const goneChecks = [outOfRange, specObserved, podGone, notHibernating, notOutlived, notHeard];
   if (goneChecks.some((check) => check(target, context))) return false;
-  // A new operator process or an outage restarts the delay, but only a sign of life withdraws what the status shows.
+  // A break makes the member wait again, but only a sign of life withdraws what the status shows.
   const row = context.facts.cluster.status.members?.find(({ id }) => id === target.id);
   const wasDead = row?.dead === true || row?.reason === 'ObserveOnly';
   if (wasDead && silenceTimerOf(target, context.memory)?.heardAt === undefined) return true;

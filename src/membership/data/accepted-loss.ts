@@ -1,6 +1,7 @@
 import { sentences } from '../../api/advice/text.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation, SymptomPart } from '../model/explanation.ts';
+import { hashDigits, shortHash } from '../model/short-hash.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 
@@ -22,17 +23,8 @@ export function departureId(target: Target, { facts, memory }: DepartureInputs):
   const scope = JSON.stringify([facts.cluster.uid, target.id, witness]);
   const idWith = (nonce: string) => `${target.pod ?? 'member'}:${nonce}${shortHash(scope + nonce)}`;
   const published = facts.cluster.status.members?.find(({ id }) => id === target.id)?.departure;
-  const isCurrent = published !== undefined && published === idWith(published.slice(-2 * digits, -digits));
+  const isCurrent = published !== undefined && published === idWith(published.slice(-2 * hashDigits, -hashDigits));
   return isCurrent ? published : idWith(shortHash(String(timer.since)));
-}
-
-const digits = 8;
-
-/** FNV-1a. The ID guards against stale entries, not against a user who may edit the spec anyway. */
-function shortHash(text: string): string {
-  const bytes = new TextEncoder().encode(text);
-  const hash = bytes.reduce((sum, byte) => Math.imul(sum ^ byte, 0x1000193) >>> 0, 0x811c9dc5);
-  return hash.toString(16).padStart(digits, '0');
 }
 
 export function isAccepted(departure: string | undefined, { settings }: Pick<Context, 'settings'>): boolean {

@@ -116,6 +116,12 @@ export function newMemory(uid: string, now: number, quiet: number): Memory {
   };
 }
 
+/** What a standby may keep. Another replica polls the store meanwhile, and the status has what it finds. */
+export function onStandby(memory: Memory): Memory {
+  const timers = [...memory.silenceTimers].map(([id, timer]) => [id, { ...timer, observed: undefined }] as const);
+  return { ...memory, silenceTimers: new Map(timers), awake: undefined, outlivedPods: undefined };
+}
+
 /** A member's removals that were verified as failed, since its last successful one. */
 export interface Failure {
   readonly count: number;

@@ -38,5 +38,7 @@ function outlives({ id, name }: Member, { settings, raft }: Inputs, { absenceTim
   const ledAt = raft.views.map(({ view, queriedAt }) =>
     view.leaderId === id && view.leaderContact !== null ? queriedAt - view.leaderContact : -Infinity,
   );
-  return Math.max(silenceTimers.get(id)?.aliveAfter ?? -Infinity, ...ledAt) >= absence.since + settings.delay;
+  return (
+    absence.since <= Math.max(silenceTimers.get(id)?.outlivedIfGoneBy ?? -Infinity, Math.max(...ledAt) - settings.delay)
+  );
 }

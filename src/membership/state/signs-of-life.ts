@@ -11,11 +11,13 @@ const reportAge = 2500;
 
 /** A leader's latest record of a member, and how long that leader has been reporting. */
 export interface Report {
-  /** The pod and member that reported. Another node has other records. */
-  readonly node: string;
-  /** Also the term. The node may have restarted between two, so only reports of one leadership show silence. */
+  /** The pod that reported. Another pod has other records. */
+  readonly podUid: string;
+  /** Pod, member and term. The node may have restarted between two, so only reports of one leadership show silence. */
   readonly leadership: string;
   readonly record: MemberRecord | undefined;
+  /** The member's stamp on each pod that showed one in this poll, by pod UID. Empty for a stamp that a restart leaves. */
+  readonly stamps: ReadonlyMap<string, string>;
   readonly queriedAt: number;
   readonly respondedAt: number;
   /** When the first report of this leadership arrived. */
@@ -24,22 +26,31 @@ export interface Report {
   readonly unchangedSince: number;
 }
 
-export function reportOn(id: string, leader: PodView, last: Report | undefined): Report {
+export function reportOn(id: string, leader: PodView, views: readonly PodView[], last: Report | undefined): Report {
   const { podUid, view, queriedAt, respondedAt } = leader;
-  const node = `${podUid}/${view.memberId}`;
-  const leadership = `${node}/${view.term}`;
+  const leadership = `${podUid}/${view.memberId}/${view.term}`;
   const record = view.records.get(id);
   const previous = last?.leadership === leadership ? last : undefined;
   const isUnchanged = previous !== undefined && (record === undefined || stampOf(record) === stampOf(previous.record));
   return {
-    node,
+    podUid,
     leadership,
     record,
+    stamps: stampsOn(id, [...views, leader]),
     queriedAt,
     respondedAt,
     firstAt: previous?.firstAt ?? respondedAt,
     unchangedSince: isUnchanged ? previous.unchangedSince : respondedAt,
   };
+}
+
+function stampsOn(id: string, views: readonly PodView[]): Report['stamps'] {
+  const stamps = new Map<string, string>();
+  for (const { podUid, view } of views) {
+    const stamp = stampOf(view.records.get(id));
+    if (stamp !== undefined) stamps.set(podUid, stamp === null || stamp === '0' ? '' : stamp);
+  }
+  return stamps;
 }
 
 /** Stamps are compared only for equality, so only the store's clock matters. */
@@ -64,13 +75,21 @@ export function contactIn(report: Report, last: Report | undefined, absentSince:
   if ('silentFor' in record) return contactByAge(record, report, previous, absentSince);
   if ('isConnected' in record && record.received === undefined)
     return record.isConnected ? { latest: respondedAt, aliveAfter: queriedAt } : undefined;
-  // Without pre-vote, a member's return causes an election, which the same node may win. A restart only resets a stamp.
-  const isReset = [null, '0'].some((initial) => stampOf(record) === initial);
-  const older = previous ?? (last?.node === report.node && !isReset ? last : undefined);
-  if (older === undefined || stampOf(record) === stampOf(older.record)) return undefined;
-  if ('isConnected' in record && stampOf(older.record) === undefined) return undefined;
+  if (previous === undefined) return last && contactAcrossElection(report, last);
+  if (stampOf(record) === stampOf(previous.record)) return undefined;
+  if ('isConnected' in record && stampOf(previous.record) === undefined) return undefined;
   // A joining member is recorded before its first heartbeat, and so is every member when a log is replayed.
-  return { latest: respondedAt, aliveAfter: stampOf(record) === null ? undefined : older.queriedAt };
+  return { latest: respondedAt, aliveAfter: stampOf(record) === null ? undefined : previous.queriedAt };
+}
+
+/**
+ * Without pre-vote, a member's return causes an election. The contact still shows on any pod that had a stamp in both
+ * polls: a leader that won again, or on Arc every node.
+ */
+function contactAcrossElection({ stamps, respondedAt }: Report, last: Report): Contact | undefined {
+  const changed = [...stamps].filter(([pod, stamp]) => stamp !== '' && stamp !== (last.stamps.get(pod) ?? stamp));
+  if (changed.length === 0) return undefined;
+  return { latest: respondedAt, aliveAfter: changed.some(([pod]) => pod === last.podUid) ? last.queriedAt : undefined };
 }
 
 type AgeRecord = Extract<MemberRecord, { silentFor: number }>;

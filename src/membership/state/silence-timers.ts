@@ -1,4 +1,6 @@
-import type { Facts, PodOrdinal, StoreTraits } from '../model/observation.ts';
+import type { StoredSilence } from '../../api/status-members.ts';
+import type { Facts, Moment, PodOrdinal, StoreTraits } from '../model/observation.ts';
+import type { Settings } from '../model/settings.ts';
 import type { ClusterState } from '../views/cluster-state.ts';
 import type { PodView } from '../views/leadership.ts';
 import type { RaftState } from '../views/raft-state.ts';
@@ -6,22 +8,28 @@ import { ordinalKey } from './absence-timers.ts';
 import type { AbsenceTimers } from './absence-timers.ts';
 import { longestGap } from './awake.ts';
 import type { Awake } from './awake.ts';
-import { contactIn, isCumulative, reportOn } from './signs-of-life.ts';
-import type { Report } from './signs-of-life.ts';
+import { contactIn, isCumulative, longestSilence, reportOn } from './signs-of-life.ts';
+import type { Contact, Report } from './signs-of-life.ts';
+import { restoredSilence, storedSilenceOf, toStoredSilence } from './stored-silence.ts';
 
 /**
- * Measures the removal delay of one member: since when it has been absent and silent without a break, while the store
- * was awake. A sign of life restarts it, and so does a time in which one could have been missed. Times are monotonic
- * milliseconds.
+ * Measures the removal delay of one member: how long it has been observed to be absent and silent. A sign of life restarts
+ * it. A break pauses it: any time in which the store was not awake, or a sign of life could have been missed. Times are
+ * monotonic milliseconds.
  */
 export interface SilenceTimer {
+  /** When the silence began, moved forward by the length of each break that has ended. */
   readonly since: number;
+  /** The silence up to the last report of a verified leader. Undefined if another operator may have led since. */
+  readonly observed: number | undefined;
+  /** When the last break ended. */
+  readonly resumedAt: number | undefined;
   /** The start of the absence timer that it belongs to. */
   readonly absentSince: number;
   /** The last sign of life during this absence. */
   readonly heardAt: number | undefined;
-  /** See `Contact.aliveAfter`. */
-  readonly aliveAfter: number | undefined;
+  /** If its pod was gone by this time, the member has outlived it by the delay that applied when it was heard. */
+  readonly outlivedIfGoneBy: number | undefined;
   /** False for a leftover. */
   readonly isMember: boolean;
   readonly report: Report;
@@ -46,12 +54,14 @@ interface Inputs {
   readonly facts: Facts;
   readonly raft: RaftState;
   readonly state: ClusterState;
+  readonly settings: Settings;
   readonly traits: StoreTraits;
+  readonly now: Moment;
 }
 
 /**
- * Applies the leader's report to the timers of the absent `subjects`. Without a report, no timer changes. A sole leader whose
- * quorum is not verified shows signs of life too: that quorum may rest on the very member that the operator cannot query.
+ * Applies the leader's report to the timers of the absent `subjects`. A sole leader whose quorum is not verified shows
+ * signs of life too: that quorum may rest on the very member that the operator cannot query.
  */
 export function continueSilenceTimers(
   subjects: readonly Subject[],
@@ -59,7 +69,8 @@ export function continueSilenceTimers(
   inputs: Inputs,
 ): SilenceTimers {
   const { leader, claims } = inputs.raft;
-  if (!leader || claims.claimants.length > 1 || leader.view.recordsError !== undefined) return timers.silenceTimers;
+  if (!leader || claims.claimants.length > 1 || leader.view.recordsError !== undefined)
+    return withoutReport(timers.silenceTimers, inputs);
   // Such a leader may be a stray, so it changes only the timers of the members that it has records of.
   const isVerified = inputs.state.leader !== undefined;
   const continued = new Map(isVerified ? [] : timers.silenceTimers);
@@ -69,10 +80,30 @@ export function continueSilenceTimers(
     const before = inheritedTimer(subject, absentSince, timers);
     // A response that was requested before the absence began says nothing about it.
     const timer =
-      leader.queriedAt < absentSince ? before : afterReport(subject.id, before, { leader, absentSince, awake }, inputs);
+      leader.queriedAt < absentSince ? before : afterReport(subject, before, { leader, absentSince, awake }, inputs);
     if (timer) continued.set(subject.id, timer);
   }
   return continued;
+}
+
+/** No silence is observed, but a member can still show that it runs: it may be the leader that cannot be queried. */
+function withoutReport(timers: SilenceTimers, inputs: Inputs): SilenceTimers {
+  const now = inputs.now.monotonic;
+  return new Map(
+    [...timers].map(([id, timer]) => [
+      id,
+      respondsOrLeads(id, inputs) ? { ...timer, since: now, observed: 0, heardAt: now } : timer,
+    ]),
+  );
+}
+
+function respondsOrLeads(id: string, { facts, raft }: Inputs): boolean {
+  const isFollowed = raft.views.some(({ view }) => view.leaderId === id && (view.leaderContact ?? 0) < longestSilence);
+  return responds(id, facts) || (isFollowed && !raft.leader);
+}
+
+function responds(id: string, { readings }: Facts): boolean {
+  return readings.some(({ result }) => result.kind === 'view' && result.view.memberId === id);
 }
 
 /** A change of `spec.decommission` begins another absence. If the pod has stayed away, what was reported still holds. */
@@ -82,44 +113,64 @@ function inheritedTimer(subject: Subject, absentSince: number, timers: Timers): 
   const { podOrdinal } = subject;
   const ofPod = podOrdinal && timers.absenceTimers.get(ordinalKey(podOrdinal.set, podOrdinal.ordinal));
   const hasStayedAway = ofPod !== undefined && ofPod.since <= timer.absentSince;
-  return hasStayedAway ? { ...timer, absentSince, since: Math.max(timer.since, absentSince) } : undefined;
+  return hasStayedAway ? { ...timer, absentSince, since: Math.max(timer.since, absentSince), observed: 0 } : undefined;
 }
 
-function afterReport(
-  id: string,
-  before: SilenceTimer | undefined,
-  {
-    leader,
-    absentSince,
-    awake,
-  }: { readonly leader: PodView; readonly absentSince: number; readonly awake: Awake | undefined },
-  { facts, traits }: Inputs,
-): SilenceTimer {
-  const report = reportOn(id, leader, before?.report);
+interface Poll {
+  readonly leader: PodView;
+  readonly absentSince: number;
+  readonly awake: Awake | undefined;
+}
+
+function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: Poll, inputs: Inputs): SilenceTimer {
+  const { id } = subject;
+  const { leader, absentSince } = poll;
+  const { facts, raft, state, settings } = inputs;
+  const report = reportOn(id, leader, raft.views, before?.report);
   const contact = contactIn(report, before?.report, absentSince);
-  const responds = facts.readings.some(({ result }) => result.kind === 'view' && result.view.memberId === id);
-  const heardAt = responds ? report.respondedAt : (contact?.latest ?? before?.heardAt);
+  const heardAt = responds(id, facts) ? report.respondedAt : (contact?.latest ?? before?.heardAt);
   const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
-  const isUnbroken = before
-    ? leavesNoGap(before, report, traits) && (before.isMember || !isMember)
-    : report.queriedAt - absentSince <= longestGap && wasListed(id, facts);
-  const watchedSince = isUnbroken ? (before?.since ?? absentSince) : report.respondedAt;
+  const isNew = before ? isMember && !before.isMember : !wasListed(id, facts);
+  const hasResumed = followsBreak(report, before, poll, inputs.traits);
+  const kept = isNew ? 0 : keptSilence(subject, before, { report, contact }, inputs);
+  const start = isNew || hasResumed ? report.respondedAt - kept : (before?.since ?? absentSince);
+  const since = Math.max(start, heardAt ?? -Infinity);
+  const elapsed = Math.max(report.respondedAt - since, 0);
   return {
-    since: Math.max(watchedSince, awake?.since ?? -Infinity, heardAt ?? -Infinity),
+    since,
+    observed: state.leader ? elapsed : Math.min(kept, elapsed),
+    resumedAt: hasResumed ? report.respondedAt : before?.resumedAt,
     absentSince,
     heardAt,
-    aliveAfter: contact?.aliveAfter ?? before?.aliveAfter,
+    outlivedIfGoneBy:
+      contact?.aliveAfter === undefined ? before?.outlivedIfGoneBy : contact.aliveAfter - settings.delay,
     isMember,
     report,
   };
 }
 
-function leavesNoGap({ report: last, absentSince }: SilenceTimer, next: Report, traits: StoreTraits): boolean {
-  // No report shows what a former leader heard last. Only an election that the scale-down itself causes is let pass.
-  if (last.node !== next.node) return next.queriedAt - absentSince <= longestGap;
-  if (next.queriedAt - last.respondedAt <= longestGap) return true;
-  return last.leadership === next.leadership && [last, next].every((each) => isCumulative(each, traits));
+/** The silence before `report` that still counts. */
+function keptSilence(
+  subject: Subject,
+  before: SilenceTimer | undefined,
+  { report, contact }: { readonly report: Report; readonly contact: Contact | undefined },
+  inputs: Inputs,
+): number {
+  if (before && contact) return 0;
+  return before?.observed ?? restoredSilence(subject, report, inputs);
+}
+
+function followsBreak(next: Report, before: SilenceTimer | undefined, poll: Poll, traits: StoreTraits): boolean {
+  const { absentSince, awake } = poll;
+  if (awake && awake.since > (before?.report.respondedAt ?? absentSince)) return true;
+  // The election that a scale-down itself causes is let pass.
+  if (next.queriedAt - absentSince <= longestGap && before?.resumedAt === undefined) return !before && !awake;
+  // No report shows what a former leader heard last.
+  if (before?.report.leadership !== next.leadership) return true;
+  const last = before.report;
+  const isCovered = isCumulative(last, traits) && isCumulative(next, traits);
+  return next.queriedAt - last.respondedAt > longestGap && !isCovered;
 }
 
 function wasListed(id: string, { cluster: { status } }: Facts): boolean {
@@ -138,4 +189,12 @@ export function silenceTimerOf(
 /** When the member's removal delay began, or its absence if no leader has reported on it. Undefined if it is not absent. */
 export function delayStartOf(subject: Subject, timers: Timers): number | undefined {
   return (silenceTimerOf(subject, timers) ?? timers.absenceTimers.get(subject.absenceKey))?.since;
+}
+
+/** What the status keeps of the member's timer. Until this operator leader has a report, that is its predecessor's record. */
+export function silenceToStore(subject: Subject, timers: Timers, inputs: Inputs): StoredSilence | undefined {
+  if (!timers.absenceTimers.has(subject.absenceKey)) return undefined;
+  const timer = silenceTimerOf(subject, timers);
+  if (timer?.observed !== undefined) return toStoredSilence(subject, timer.observed, timer.report, inputs);
+  return respondsOrLeads(subject.id, inputs) ? undefined : storedSilenceOf(subject, inputs);
 }

@@ -22,6 +22,7 @@ import type { Context } from '../state/context.ts';
 import { trimRemovals, withLateRemovals } from '../state/removal-history.ts';
 import { isVerified } from '../state/removal-progress.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
+import { silenceToStore } from '../state/silence-timers.ts';
 import { coldStartAfter } from '../views/cold-start.ts';
 import { dataCheckAfter } from '../views/history.ts';
 import { faultTolerance } from '../views/quorum.ts';
@@ -200,6 +201,7 @@ export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];
 function rowOf(assessment: Diagnosis['members'][number], context: Context): MemberRow {
   const { target, suffrage, refusal, live, isDead, since, removableAt } = assessment;
   const departure = dataPolicyOf(context).departureId(target, context);
+  const silence = silenceToStore(target, context.memory, context);
   const replicaProblem = lastingProblemOf(target.id, context);
   const version = context.raft.views.find(({ view }) => view.memberId === target.id)?.view.version;
   return {
@@ -218,6 +220,7 @@ function rowOf(assessment: Diagnosis['members'][number], context: Context): Memb
     reason: refusal.reason,
     since,
     ...(removableAt !== undefined && { removableAt }),
+    ...(silence && { silence }),
     ...(departure !== undefined && { departure }),
     message: clipped(render(assessment.message)),
   };

@@ -22,7 +22,7 @@ const age = (silentFor: number, isPresumed = false) => ({ silentFor, isPresumed 
 
 function report([queriedAt, record, term = 7n]: Response, last?: Report): Report {
   const view = { ...leaderView, term, records: new Map(record && [['arc-4', record]]) };
-  return reportOn('arc-4', { pod: 'arc-0', podUid: 'uid', view, queriedAt, respondedAt: queriedAt + 5 }, last);
+  return reportOn('arc-4', { pod: 'arc-0', podUid: 'uid', view, queriedAt, respondedAt: queriedAt + 5 }, [], last);
 }
 
 describe('contact', () => {

@@ -95,12 +95,15 @@ function expandSilence(code: string, leader: number, hasHeartbeats: boolean): Si
   const isFormer = code === timerCodes.reportedByFormerLeader;
   return {
     since: code === timerCodes.justSilent ? thisTick : lastTick,
+    observed: 0,
+    resumedAt: undefined,
     absentSince,
     heardAt: undefined,
-    aliveAfter: undefined,
+    outlivedIfGoneBy: undefined,
     isMember: true,
     report: {
-      node: `${podName('uid', leader)}/${podName('arc', leader)}`,
+      podUid: podName('uid', leader),
+      stamps: new Map(),
       leadership: isFormer ? 'former' : `${podName('uid', leader)}/${podName('arc', leader)}/${term}`,
       record: { lastHeard: code === timerCodes.outdated && hasHeartbeats ? outdated : current },
       queriedAt: respondedAt - 1,
