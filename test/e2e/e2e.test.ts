@@ -54,6 +54,7 @@ import {
   startRaised,
   stepByStep,
   survivorDown,
+  survivorKeepsCrashing,
   thereAndBack,
   twoSets,
   ungracefulScaleDown,
@@ -100,6 +101,7 @@ const sceneTimeout = 3_000_000;
 
 /** Each resembles a scenario below, and also runs in the simulation on every change. */
 const variants = [
+  survivorKeepsCrashing,
   elevenOrdinals,
   stepByStep,
   writersThroughKills,

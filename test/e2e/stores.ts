@@ -85,7 +85,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       extended: [
         ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
         ['atRest', 'lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
-        ['releasedToController', 'outlivesItsPod', 'wakesInSteps', 'lateAnnotation'],
+        ['releasedToController', 'outlivesItsPod', 'wakesInSteps', 'survivorKeepsCrashing', 'lateAnnotation'],
       ],
       full: [
         ['movedBetweenClusters', 'quorumOutside', 'retiredSet'],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { notOutlived } from '../../src/membership/checks/delay-checks.ts';
-import { newMemory } from '../../src/membership/state/memory.ts';
+import { newMemory, onStandby } from '../../src/membership/state/memory.ts';
 import { memberTargets } from '../../src/membership/state/target.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -53,24 +53,42 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       expect(timeUntilRemoved(world)).toBe(56_000);
     });
 
-    test.each([
-      ['includes a later election that the same leader wins', 'arc-0', 26],
-      ['restarts after one that another wins', 'arc-1', 60],
-    ])('%s', (_, winner, seconds) => {
+    test.each(['arc-0', 'arc-1'])('is paused by a later election that %s wins', (winner) => {
       const world = justScaledDown().polledFor(30_000).leader(undefined).polledFor(4000).leader(winner);
-      expect(inSeconds(timeUntilRemoved(world))).toBe(seconds);
+      expect(inSeconds(timeUntilRemoved(world))).toBe(30);
     });
 
-    test('restarts after a longer time without a leader', () => {
+    test('is paused by a long time without a leader, and the status says why', () => {
       const world = justScaledDown().polledFor(30_000).leader(undefined).polledFor(16_000);
-      expect(rowOf(world)?.message).toContain('starts once the store has a verified leader');
-      expect(inSeconds(timeUntilRemoved(world.leader('arc-1')))).toBe(60);
+      const message = expect.stringContaining('delay is paused until the store has a verified leader (NoLeader)');
+      expect(rowOf(world)).toMatchObject({ verdict: 'Waiting', message });
+      expect(rowOf(world)?.removableAt).toBeUndefined();
+      expect(rowOf(world.polledFor(60_000))).toMatchObject({ verdict: 'Blocked', message });
+      expect(inSeconds(timeUntilRemoved(world.leader('arc-1')))).toBe(30);
     });
 
-    test('restarts after a loss of quorum, however short', () => {
+    test('is paused by a loss of quorum, however short', () => {
       const world = justScaledDown().polledFor(30_000).leader(undefined).pod('arc-2', 'absent').pod('arc-3', 'absent');
       world.polledFor(1000).pod('arc-2').pod('arc-3').leader('arc-1');
+      expect(inSeconds(timeUntilRemoved(world))).toBe(30);
+    });
+
+    test('is followed by 15 s of silence after a late break', () => {
+      expect(inSeconds(timeUntilRemoved(justScaledDown().polledFor(59_000).leader('arc-1')))).toBe(15);
+    });
+
+    test('restarts if the member led during a break', () => {
+      const world = justScaledDown().polledFor(30_000).leader('arc-4').polledFor(4000).leader('arc-1');
       expect(inSeconds(timeUntilRemoved(world))).toBe(60);
+    });
+
+    test('of a decommissioned member continues through a rollout', () => {
+      const world = justScaledDown()
+        .spec({ decommission: ['arc-4'] })
+        .polledFor(30_000);
+      world.set('arc', { replicas: 4, generation: 3, observedGeneration: 2 }).reconcile();
+      world.set('arc', { replicas: 4, generation: 3, observedGeneration: 3 });
+      expect(inSeconds(timeUntilRemoved(world))).toBe(30);
     });
 
     test('restarts at a sign of life', () => {
@@ -100,31 +118,23 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       expect(inSeconds(timeUntilRemoved(world))).toBe(60);
     });
 
-    test('restarts with a new operator leader, although a standby has watched the pod', () => {
-      const world = justScaledDown();
-      const standby = restartOperator(justScaledDown());
-      standby.poll = () => [];
-      world.polledFor(50_000).memory = standby.polledFor(50_000).memory;
-      expect(inSeconds(timeUntilRemoved(world))).toBe(60);
-    });
-
-    test('restarts after a suspension', () => {
-      const world = justScaledDown().polledFor(50_000).spec({ suspend: true });
+    test('is paused by a suspension', () => {
+      const world = justScaledDown().polledFor(30_000).spec({ suspend: true });
       world.reconcile();
-      expect(inSeconds(timeUntilRemoved(world.after(1000).spec({ suspend: false })))).toBe(60);
+      expect(inSeconds(timeUntilRemoved(world.after(600_000).spec({ suspend: false })))).toBe(30);
     });
 
     test('continues over a long gap that the records of one leader cover', () => {
       expect(timeUntilRemoved(justScaledDown().polledFor(1000).after(40_000))).toBe(19_000);
     });
 
-    test('restarts after a long gap if the store only probes its members', () => {
+    test('is paused by a long gap if the store only probes its members', () => {
       const world = justScaledDown().keepsNoRecords();
       world.environment = {
         ...world.environment,
         traits: { ...world.environment.traits, heartbeatInterval: null, probesMembers: true },
       };
-      expect(inSeconds(timeUntilRemoved(world.polledFor(1000).after(40_000)))).toBe(60);
+      expect(inSeconds(timeUntilRemoved(world.polledFor(1000).after(40_000)))).toBe(59);
     });
 
     test('starts with the first report, if that is late', () => {
@@ -144,6 +154,56 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       const world = justScaledDown().spec({ decommission: ['arc-4'] });
       expect(inSeconds(timeUntilRemoved(world.polledFor(300_000, heartbeat)))).toBe(60);
     });
+  });
+
+  describe('a new operator leader', () => {
+    /** The status has 30 s of silence. */
+    const afterFailover = () => restartOperator(justScaledDown().polledFor(35_000)).after(600_000);
+
+    test('continues from the stored silence, and does not count the time without an operator', () => {
+      expect(inSeconds(timeUntilRemoved(afterFailover()))).toBe(30);
+    });
+
+    test('keeps the stored silence through an outage and another failover', () => {
+      const world = restartOperator(afterFailover().leader(undefined).polledFor(20_000));
+      expect(inSeconds(timeUntilRemoved(world.leader('arc-1')))).toBe(30);
+    });
+
+    test('continues after one change of the StatefulSet', () => {
+      expect(inSeconds(timeUntilRemoved(afterFailover().scale('arc', 3)))).toBe(30);
+    });
+
+    test.each<[string, (world: Cluster) => unknown]>([
+      ['the pod was desired meanwhile', (world) => world.scale('arc', 5).scale('arc', 4)],
+      ['the leader heard the member meanwhile', heartbeat],
+      ['the member was decommissioned meanwhile', (world) => world.spec({ decommission: ['arc-4'] })],
+      ['the member leads', (world) => world.leader('arc-4').polledFor(1000).leader('arc-0')],
+    ])('restarts the delay if %s', (_, change) => {
+      const world = afterFailover();
+      change(world);
+      expect(inSeconds(timeUntilRemoved(world))).toBe(60);
+    });
+
+    test('prefers the status to what it observed before it was a standby', () => {
+      const world = justScaledDown().polledFor(15_000);
+      const standby = onStandby(world.memory);
+      world.polledFor(30_000).memory = standby;
+      expect(inSeconds(timeUntilRemoved(world))).toBe(20);
+    });
+  });
+
+  test('the status of a member that stays blocked stops changing after the delay', () => {
+    const world = justScaledDown()
+      .spec({ removal: { mode: 'Observe' } })
+      .polledFor(61_000);
+    const before = rowOf(world);
+    expect(before?.silence?.seconds).toBe(60);
+    expect(rowOf(world.polledFor(60_000))).toEqual(before);
+  });
+
+  test('a shorter delay does not turn an old contact into one that outlived the pod', () => {
+    const world = justScaledDown().polledFor(30_000, heartbeat).polledFor(20_000);
+    expect(timeUntilRemoved(world.spec({ removal: { delay: '10s' } }))).toBe(0);
   });
 
   test('a dead member stays dead across a restart of the operator, until it is heard', () => {

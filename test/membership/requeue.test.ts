@@ -14,6 +14,15 @@ function overdue(): Cluster {
   return world.leader(undefined).after(600_000);
 }
 
+/** The delay of 10 s has passed, and the election in it is no break. */
+function electedInShortDelay(): Cluster {
+  const world = cluster()
+    .set('arc', { replicas: 5 })
+    .voters(5)
+    .spec({ removal: { delay: '10s' } });
+  return world.polledFor(1000).scale('arc', 3).polledFor(9000).after(1000).leader('arc-0');
+}
+
 describe('the next reconcile', () => {
   test.each([
     ['is at the poll interval while the cluster is healthy', () => healthy(), 60_000],
@@ -63,15 +72,11 @@ describe('the next reconcile', () => {
       },
       9_995,
     ],
-    [
-      'is when the silence of a member will be known',
-      () => scaledDown().polledFor(59_000).after(1000).leader('arc-0'),
-      9_995,
-    ],
+    ['is when the silence of a member will be known', () => electedInShortDelay(), 9_995],
     [
       'is at once if the last sample was taken slightly too early',
       () => {
-        const world = scaledDown().polledFor(59_000).after(1000).leader('arc-0');
+        const world = electedInShortDelay();
         world.reconcile();
         return world.after(9_998);
       },
@@ -121,7 +126,7 @@ describe('the next reconcile', () => {
         world.reconcile();
         return world.after(600_000);
       },
-      15_000,
+      5000,
     ],
     [
       'is when a stale leadership claim must have ended',
@@ -177,6 +182,6 @@ describe('the next reconcile', () => {
     const world = scaledDown().responds('arc-1', { role: 'Leader', leaderId: 'arc-1', term: 6n });
     const began = world.monotonic;
     for (let count = 0; count < 200; count++) world.after(inMs(world));
-    expect(world.monotonic - began).toBeGreaterThan(1_800_000);
+    expect(world.monotonic - began).toBeGreaterThan(900_000);
   });
 });

@@ -25,7 +25,7 @@ export interface Setup {
   /** Which removals count for the test bed's latency table: only those that follow another, or none. Default: all. */
   readonly timed?: 'later' | 'nothing';
   readonly spec?: {
-    readonly removal?: { readonly mode: 'Observe' };
+    readonly removal?: { readonly mode?: 'Observe'; readonly delay?: string };
     readonly admin?: { readonly removeTimeout: string };
   };
   /** Overrides for the simulation, such as its stores. The test bed's store table lists the scenarios of each real store. */

@@ -58,13 +58,17 @@ export function delayElapsed(target: Target, context: Context): Refusal | undefi
   const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
   const until = Math.max(since + delay, (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence);
   if (now.monotonic >= until) return undefined;
-  const message = now.monotonic < since + delay ? describeWait(target, delay, context) : afterBreak;
+  const message = until > since + delay ? describeFreshSilence(target) : describeWait(target, delay, context);
   return refuse('Waiting', 'Settling', message, until);
 }
 
-const afterBreak =
-  `The removal delay has passed. Waiting for ${freshSilence / 1000}s of silence since the last election, outage or ` +
-  'operator restart.';
+function describeFreshSilence(target: Target): string {
+  return `${causeOf(target)}. Waiting for ${freshSilence / 1000}s of uninterrupted silence before removing its member.`;
+}
+
+function causeOf({ formerDisk }: Target): string {
+  return formerDisk ? 'Volume was lost' : 'Pod was deleted';
+}
 
 /** Says why the member's removal delay is not running. Undefined if it runs or has ended, or the member has none. */
 export function describePause(target: Target, context: Context): string | undefined {
@@ -81,7 +85,7 @@ export function describePause(target: Target, context: Context): string | undefi
 function describeWait(target: Target, delay: number, { memory, settings, raft }: Context): string {
   if (raft.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true))
     return `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`;
-  const cause = target.formerDisk ? 'Volume was lost' : 'Pod was deleted';
+  const cause = causeOf(target);
   const wait = `${delay / 1000}s${delay === settings.delay ? ' (spec.removal.delay)' : ''}`;
   return silenceTimerOf(target, memory)?.heardAt === undefined
     ? `${cause}. Waiting ${wait} before removing its member.`

@@ -41,6 +41,7 @@ export {
   setDeleted,
   setOrphaned,
   survivorDown,
+  survivorKeepsCrashing,
   thereAndBack,
   twoSets,
   ungracefulScaleDown,

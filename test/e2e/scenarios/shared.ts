@@ -1,4 +1,5 @@
 /** The scripts of `test/scenarios`, as end-to-end scenarios. */
+import * as crashLoop from '../../scenarios/crash-loop.ts';
 import * as failedRequests from '../../scenarios/failed-requests.ts';
 import * as inFlight from '../../scenarios/in-flight.ts';
 import * as modes from '../../scenarios/observe-and-suspend.ts';
@@ -22,6 +23,7 @@ export const backInFlightUndone = onTestBed(inFlight.backInFlightUndone);
 export const backInFlightRemoved = onTestBed(inFlight.backInFlightRemoved);
 export const backInFlightTooEarly = onTestBed(inFlight.backInFlightTooEarly);
 export const survivorDown = onTestBed(scaleDowns.survivorDown);
+export const survivorKeepsCrashing = onTestBed(crashLoop.survivorKeepsCrashing);
 export const twoSets = onTestBed(scaleDowns.twoSets);
 export const errorAfterSuccess = onTestBed(failedRequests.errorAfterSuccess);
 export const hangs = onTestBed(failedRequests.hangs);

@@ -103,7 +103,11 @@ export const delayRows: Cases<'notOutlived' | 'notHeard' | 'delayElapsed' | 'noH
       { comparison: 'Waiting Settling', quorumRead: removed },
       () =>
         scaledDown()
-          .polledFor(60_000 - 1000)
+          .spec({ removal: { delay: '10s' } })
+          .scale('arc', 5)
+          .polledFor(1000)
+          .scale('arc', 3)
+          .polledFor(9000)
           .after(1000)
           .leader('arc-0'),
     ],

@@ -68,7 +68,12 @@ describe('contact', () => {
     [stamp('a'), stamp('b')],
     [open('1'), open('2')],
   ])('the records of two nodes are not compared', (older, newer) => {
-    const last = { ...report([10_000, older]), node: 'another', leadership: 'another/6' };
+    const last = {
+      ...report([10_000, older]),
+      podUid: 'another',
+      stamps: new Map([['another', '1']]),
+      leadership: 'another/6',
+    };
     expect(contactIn(report([20_000, newer], last), last, 0)).toBeUndefined();
   });
 });

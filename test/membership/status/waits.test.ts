@@ -52,7 +52,7 @@ test.each<[string, () => Cluster, string]>([
   [
     'a new leader’s heartbeat samples [after a frozen node came back]',
     withNewLeader,
-    `${dead} Pod was deleted. Checking whether the store still receives heartbeats from arc-4. Next check at 2027-01-31T12:01:10Z.`,
+    'Settling: arc-4: Pod was deleted. Waiting for 15s of uninterrupted silence before removing its member. Next check at 2027-01-31T12:01:15Z.',
   ],
   [
     'the backoff after a failed removal',

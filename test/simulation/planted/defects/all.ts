@@ -14,7 +14,7 @@ import { absenceTimerDefects } from './absence-timers.ts';
 import { rolloutDefects } from './rollouts.ts';
 import { scalingDefects } from './scaling.ts';
 import { streamDefects } from './streams.ts';
-import { unbrokenDelayDefects } from './unbroken-delay.ts';
+import { removalDelayDefects } from './removal-delay.ts';
 import { vaultDefects } from './vault.ts';
 import { viewDefects } from './views.ts';
 import { memberFirstDefects } from './member-first.ts';
@@ -23,7 +23,7 @@ import { memberFirstDefects } from './member-first.ts';
 export const defects: readonly Defect[] = [
   ...removalChecks,
   ...absenceTimerDefects,
-  ...unbrokenDelayDefects,
+  ...removalDelayDefects,
   ...etcdDefects,
   ...vaultDefects,
   ...streamDefects,

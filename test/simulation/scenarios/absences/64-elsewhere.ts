@@ -118,6 +118,26 @@ const backUnseen = scenario(
   },
 );
 
+const clearedMark = scenario(
+  '64j',
+  'a member returns from another cluster, and a standby operator takes over during its next scale-down',
+  {},
+  async (stage) => {
+    await stage.healthy({ operator: { elects: true } });
+    const first = stage.operator;
+    stage.startOperator({ elects: true });
+    await move(stage, 'arc-4', () => stage.scale(4));
+    stage.world.elsewhere.stop('arc-4');
+    stage.scale(5);
+    await stage.settled({ voters: ids(5) });
+    stage.scale(4);
+    await stage.verdict('arc-4', 'Waiting', 'Settling');
+    first.stop();
+    await stage.settled({ voters: ids(4) });
+    stage.expectDeletes(['arc-4']);
+  },
+);
+
 /** A store that reports the age of its last contact measures it by its own clock. */
 function fastClock(number: string, options: ScenarioOptions): Scenario {
   const title = 'a dead member waits for minutes while the operator’s clock runs fast';
@@ -143,6 +163,7 @@ export const elsewhere: readonly Scenario[] = [
   fastClock('64g', natsPods(5)),
   onNats,
   backUnseen,
+  clearedMark,
 ];
 
 /** Scales the pod away, and starts it with its data in another cluster. */

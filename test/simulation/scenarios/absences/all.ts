@@ -1,6 +1,7 @@
 import type { Scenario } from '../scenario.ts';
 import { elsewhere } from './64-elsewhere.ts';
-import { unbrokenDelay } from './65-unbroken-delay.ts';
+import { breaks } from './65-breaks.ts';
+import { progress } from './67-progress.ts';
 
-/** Members that are absent but not dead. Their steps are timed within the delay, so they get no crashes or hidden events. */
-export const absenceScenarios: readonly Scenario[] = [...elsewhere, ...unbrokenDelay];
+/** The removal delay. These scenarios time their steps within it, so they get no crashes or hidden events. */
+export const absenceScenarios: readonly Scenario[] = [...elsewhere, ...breaks, ...progress];

@@ -50,22 +50,18 @@ const lostDisk = scenario(
   },
 );
 
-const quorumLost = scenario(
-  '65d',
-  'quorum is lost for a few seconds during the delay',
-  { sets, spec },
-  async (stage) => {
-    await stage.healthy();
-    stage.store.ungraceful();
-    stage.scale(4);
-    await stage.pass(delay / 2);
-    for (const pod of ['arc-1', 'arc-2']) stage.pods.stayDown(pod);
-    await stage.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
-    for (const pod of ['arc-1', 'arc-2']) stage.pods.release(pod);
-    await stage.until('a quorum runs', () => stage.world.store.hasQuorum);
-    await removedAfterWholeDelay(stage, 'arc-4', ids(4));
-  },
-);
+const quorumLost = scenario('65d', 'quorum is lost in the middle of the delay', { sets, spec }, async (stage) => {
+  await stage.healthy();
+  stage.store.ungraceful();
+  stage.scale(4);
+  await stage.pass(delay / 2);
+  await loseQuorum(stage, () => stage.verdict('arc-4', 'Waiting', 'Settling', /delay is paused.*QuorumLost/));
+  await stage.pass(delay / 2 - 1_000);
+  stage.expectDeletes([]);
+  await stage.until('the removal of arc-4', () => stage.sent.length > 0, 25_000);
+  await stage.settled({ voters: ids(4) });
+  stage.expectDeletes(['arc-4']);
+});
 
 const unwatched = scenario(
   '65e',
@@ -160,7 +156,52 @@ function newLeader(number: string, seconds: number): Scenario {
   });
 }
 
-export const unbrokenDelay: readonly Scenario[] = [
+const heardWithoutOperator = scenario('65m', 'a member is heard while no operator runs', { spec }, async (stage) => {
+  const node = await scaleAwayFrozen(stage);
+  await stage.pass(delay * 0.75);
+  stage.operator.crash();
+  await heardBriefly(stage, node);
+  stage.startOperator();
+  await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+});
+
+const desiredWithoutOperator = scenario(
+  '65n',
+  'a pod is desired again while no operator runs, and never starts',
+  { sets, spec },
+  async (stage) => {
+    await stage.healthy();
+    stage.store.ungraceful();
+    stage.scale(4);
+    await stage.pass(delay * 0.75);
+    stage.operator.crash();
+    stage.pods.hold('arc-4');
+    stage.scale(5);
+    await stage.until('pod arc-4 exists', () => stage.pods.find('arc-4') !== undefined);
+    stage.scale(4);
+    await stage.until('pod arc-4 is gone', () => stage.pods.find('arc-4') === undefined);
+    stage.startOperator();
+    await removedAfterWholeDelay(stage, 'arc-4', ids(4));
+  },
+);
+
+const backAfterOutage = scenario(
+  '65o',
+  'a member returns just after an outage that began when its delay had passed',
+  { sets, spec: { removal: { ...spec.removal, mode: 'Observe' } } },
+  async (stage) => {
+    const node = await scaleAwayFrozen(stage);
+    await stage.verdict('arc-4', 'Blocked', 'ObserveOnly');
+    await loseQuorum(stage, () => stage.users.setMode(cluster, 'Automatic'));
+    await stage.shows('a leader', ({ leader }) => leader !== undefined);
+    await stage.pass(8_000);
+    node.thaw();
+    await stage.verdict('arc-4', 'Blocked', 'StillAlive');
+    stage.expectDeletes([]);
+  },
+);
+
+export const breaks: readonly Scenario[] = [
   wakeUp('65a', 0),
   decommissioned,
   lostDisk,
@@ -173,7 +214,20 @@ export const unbrokenDelay: readonly Scenario[] = [
   newLeader('65j', 60),
   newLeader('65k', 10),
   interimLeader,
+  heardWithoutOperator,
+  desiredWithoutOperator,
+  backAfterOutage,
 ];
+
+/** Stops two more voters for a whole delay. */
+async function loseQuorum(stage: Stage, meanwhile: () => unknown): Promise<void> {
+  for (const pod of ['arc-1', 'arc-2']) stage.pods.stayDown(pod);
+  await stage.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
+  await meanwhile();
+  await stage.pass(delay);
+  for (const pod of ['arc-1', 'arc-2']) stage.pods.release(pod);
+  await stage.until('a quorum runs', () => stage.world.store.hasQuorum);
+}
 
 /** Scales arc-4 away, while its process survives in a frozen state. */
 async function scaleAwayFrozen(stage: Stage, elects = false): Promise<StoreNode> {
