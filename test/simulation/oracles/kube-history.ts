@@ -63,6 +63,11 @@ export class KubeHistory {
     return (this.#presences.get(pod) ?? []).some((presence) => presence.from <= to && presence.to >= from);
   }
 
+  /** When each pod of that name was created. */
+  creations(pod: string): readonly number[] {
+    return (this.#presences.get(pod) ?? []).map(({ from }) => from);
+  }
+
   /** Since when the pod has been neither desired nor present. Undefined if it is either. */
   goneSince(set: string, ordinal: number): number | undefined {
     const { now } = this.#objects.timeline;

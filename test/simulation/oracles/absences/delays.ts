@@ -2,6 +2,7 @@ import { parseDuration } from '../../../../src/api/duration.ts';
 import type { Exchange } from '../../engine/exchange.ts';
 import type { World } from '../../world/world.ts';
 import { maxReadAge } from '../reads.ts';
+import { observedIn, startOfLast } from './observed.ts';
 import type { Report } from './reports.ts';
 import { longestGap, second, type Sources } from './sources.ts';
 import { type Span, Spans } from './spans.ts';
@@ -10,15 +11,18 @@ import { StoreHistory } from './store-history.ts';
 /** The removal delay after a planned step, in milliseconds. */
 const delayAfterStep = 5_000;
 
-/** A removal request, and the period that its sender must have waited. */
+/** The silence that the sender must have observed itself since the last break, in milliseconds. */
+const freshSilence = 15_000;
+
+/** A removal request, and the shortest period before it in which operators observed the store for a whole delay. */
 interface Wait extends Span {
   readonly member: string;
   readonly process: string;
 }
 
 /**
- * S21: a member is removed only if it was undesired and silent for the whole delay, without a break, while the store
- * was awake. A break is excused only if no report that reached the sender could show it. Runs count those.
+ * S21: a member is removed only if operators have observed its silence for the whole delay, under a leader with a
+ * quorum. A break pauses the delay, and fresh silence must follow it. Nothing that restarts the delay lies in that time.
  */
 export class Delays {
   readonly #world: World;
@@ -27,6 +31,8 @@ export class Delays {
   readonly #report: (message: string) => void;
   /** When each entry was in `spec.decommission`. */
   readonly #entries = new Map<string, Spans>();
+  /** The status writes that succeeded, from the request to the response, by process. */
+  readonly #writes = new Map<string, Span[]>();
   /** `spec.removal.delay` at the write that recorded the latest removal. Milliseconds. */
   #delay = 0;
 
@@ -40,6 +46,12 @@ export class Delays {
       sending: (exchange) => {
         const member = exchange.origin.startsWith('https:') ? undefined : world.store.removalIn(exchange);
         if (member !== undefined) this.#sending(exchange, member);
+      },
+      responded: ({ method, path, process, sentAt }, status) => {
+        if (method === 'GET' || status !== 200 || !/\/raftclusters\/[^/]+\/status/.test(path)) return;
+        const writes = this.#writes.get(process.name) ?? [];
+        this.#writes.set(process.name, writes);
+        writes.push({ from: sentAt, to: world.now });
       },
     });
   }
@@ -55,20 +67,55 @@ export class Delays {
   }
 
   #sending({ process, origin }: Exchange, member: string): void {
-    const { store, status, now } = this.#world;
+    const { store, status } = this.#world;
     const isReal = store.nodeAtOrigin(origin)?.raft.disk.lineage === store.ledger.real?.lineage;
     // S14 covers a member that leaves before its pod, and a leftover is not a member.
     if (status.removal?.planned === true || !isReal || !store.committed.some(({ id }) => id === member)) return;
     const [set, ordinal] = placeOf(store.podOf(member));
     const delay = this.#sources.history.takenByOperator(set, ordinal) ? delayAfterStep : this.#delay;
-    const wait = { member, process: process.name, from: now - delay * second.shortest, to: now - maxReadAge };
-    const why = this.#desired(wait) ?? this.#joined(wait) ?? this.#heard(wait) ?? this.#asleep(wait);
-    if (why !== undefined) this.#report(`${member} is removed, although ${why} within the delay of ${delay / 1000} s`);
+    const why = this.#tooEarly(member, process.name, delay);
+    if (why !== undefined) this.#report(`${member} is removed, although ${why}`);
   }
 
-  #desired({ member, process, from, to }: Wait): string | undefined {
+  #tooEarly(member: string, process: string, delay: number): string | undefined {
+    const { now, options, counts } = this.#world;
+    const { reports } = this.#sources;
+    const observedBy = (each: string) => observedIn(reports.to(each), options.store);
+    const fresh = { from: observedBy(process).at(-1)?.from ?? now, to: now };
+    const counted = reports.processes.flatMap((each) => [...observedBy(each), ...this.#openings(member, each)]);
+    const from = startOfLast(delay * second.shortest, [...counted, fresh]);
+    const ofDelay = `the delay of ${delay / 1000} s`;
+    if (from === undefined) return `operators have observed the store for less than ${ofDelay}`;
+    const wait = { member, process, from, to: now - maxReadAge };
+    const why = this.#desired(wait) ?? this.#joined(wait) ?? this.#heard(wait) ?? this.#hibernated(wait);
+    if (why !== undefined) return `${why} within ${ofDelay}, which without its breaks began ${this.#ago(from)}`;
+    if (this.#openings(member, process).some(({ to }) => fresh.from <= to)) return undefined;
+    if (from < fresh.from) counts.add('delay continued after a break');
+    if (now - fresh.from >= freshSilence * second.shortest) return undefined;
+    return `a break in the reports to ${process} ended only ${this.#ago(fresh.from)}`;
+  }
+
+  /** The first 15 s of an absence count even with an election in them. A watch may show its start late. */
+  #openings(member: string, process: string): readonly Span[] {
+    const { store, status, now } = this.#world;
+    const { history, watches, reports } = this.#sources;
+    const pod = store.podOf(member);
+    const opening = (from: number): Span => ({ from, to: Math.min(from + longestGap, now) });
+    // A lost volume shows when the pod returns on another one.
+    if (status.removal?.lostDisk === true) return history.creations(pod).map(opening);
+    const listed = [store.shownId(member), pod].flatMap((entry) => this.#entries.get(entry)?.within(0, now) ?? []);
+    const openings = listed.map(({ from }) => opening(from));
+    const gone = history.goneSince(...placeOf(pod));
+    if (gone === undefined) return openings;
+    const shownAt = watches.goneSince(process, pod);
+    const wasActive = shownAt <= now && reports.to(process).some(({ at }) => at < shownAt);
+    return [...openings, opening(gone), ...(wasActive ? [opening(shownAt)] : [])];
+  }
+
+  #desired(wait: Wait): string | undefined {
+    const { member, process, from, to } = wait;
     const { store, status, options, kubernetes, elsewhere } = this.#world;
-    const { history, watches } = this.#sources;
+    const { history, watches, reports } = this.#sources;
     if (status.removal?.lostDisk === true) {
       const disks = store.disksOf(member);
       const longest = Math.max(...disks.map(({ disk }) => disk.lastIndex));
@@ -89,58 +136,46 @@ export class Delays {
     if (isListed && elsewhere.hasOwnAddress(member)) return undefined;
     if (history.desired(set, ordinal, from, to)) return 'its pod was desired';
     if (!history.existed(pod, from, to)) return undefined;
-    if (watches.absentSince(process, pod) > from) return 'its pod existed';
+    const witnesses = reports.processes.filter((each) => this.#knownFrom(each, wait).length > 0);
+    if ([process, ...witnesses].some((each) => watches.showed(each, pod, from))) return 'its pod existed';
     this.#world.counts.add('delay broken unobservably: a pod existed');
     return undefined;
   }
 
   /** A member that a user adds for a pod that is still to come gets a delay of its own. */
   #joined(wait: Wait): string | undefined {
-    const isNew = this.#reportsIn(wait).some(({ members }) => !members.includes(wait.member));
+    const isNew = this.#sources.reports.processes
+      .flatMap((each) => this.#knownFrom(each, wait))
+      .some(({ members }) => !members.includes(wait.member));
     return isNew ? 'it became a member only' : undefined;
   }
 
   #heard(wait: Wait): string | undefined {
-    const { member, process, from, to } = wait;
-    const sign = this.#reportsIn(wait)
-      .flatMap(({ signs }) => signs.get(member) ?? [])
-      .findLast(({ heardAt }) => heardAt > from);
-    if (sign) return `${process} was shown that the leader heard it ${this.#ago(sign.heardAt)},`;
-    const contacts = this.#store.heard(member, from, to);
-    const unwatched = contacts.findLast((contact) => this.#meetsLongGap(wait, contact));
-    if (unwatched) return `the leader heard it ${this.#ago(unwatched.to)}, while ${process} had no reports,`;
-    if (contacts.length > 0) this.#world.counts.add('delay broken unobservably: the member was heard');
+    const { member, from, to } = wait;
+    for (const process of this.#sources.reports.processes) {
+      const sign = this.#knownFrom(process, wait)
+        .flatMap(({ signs }) => signs.get(member) ?? [])
+        .findLast(({ heardAt }) => heardAt > from);
+      if (sign) return `${process} was shown that the leader heard it ${this.#ago(sign.heardAt)},`;
+    }
+    if (this.#store.heard(member, from, to).length > 0)
+      this.#world.counts.add('delay broken unobservably: the member was heard');
     return undefined;
   }
 
-  #asleep(wait: Wait): string | undefined {
-    const { from, to } = wait;
-    const { hibernating, leaderless } = this.#store;
-    const [rest] = hibernating.within(from, to).slice(-1);
-    if (rest) return `the store hibernated until ${this.#ago(rest.to)},`;
-    const pauses = leaderless.within(from, to);
-    const outage = pauses.findLast((pause) => this.#meetsLongGap(wait, pause));
-    if (outage) return `the store had no leader with a quorum until ${this.#ago(outage.to)},`;
-    if (pauses.length > 0) this.#world.counts.add('delay broken for no longer than an election may take');
-    return undefined;
+  #hibernated({ from, to }: Wait): string | undefined {
+    const rest = this.#store.hibernating.within(from, to).at(-1);
+    return rest && `the store hibernated until ${this.#ago(rest.to)},`;
   }
 
-  #reportsIn({ process, from, to }: Wait): readonly Report[] {
-    return this.#sources.reports.to(process).filter(({ at }) => at > from && at <= to);
-  }
-
-  /**
-   * Whether a part of the period lies before the first report, or in a long gap between the reports of two reigns. A
-   * store is polled rarely until a pod is gone, so a gap begins no earlier.
-   */
-  #meetsLongGap({ process, member }: Wait, { from, to }: Span): boolean {
-    const { reports, watches } = this.#sources;
-    const goneSince = watches.goneSince(process, this.#world.store.podOf(member));
-    return reports.to(process).some(({ at, reign }, index, all) => {
-      const { at: before = -Infinity, reign: earlier } = all[index - 1] ?? {};
-      const began = index > 0 && goneSince <= at ? Math.max(before, goneSince) : before;
-      return at > from && before < to && at - began > longestGap && reign !== earlier;
-    });
+  /** The reports to `witness` that bind the sender: its own, and those after which a predecessor still wrote a status. */
+  #knownFrom(witness: string, { process, from, to }: Wait): readonly Report[] {
+    const { reports } = this.#sources;
+    const during = reports.to(witness).filter(({ at }) => at > from && at <= to);
+    if (witness === process) return during;
+    const takeover = reports.to(process)[0]?.sentAt ?? Infinity;
+    const lastWrite = this.#writes.get(witness)?.findLast((write) => write.to <= takeover);
+    return during.filter(({ deliveredAt }) => lastWrite !== undefined && deliveredAt <= lastWrite.from);
   }
 
   #ago(at: number): string {

@@ -5,6 +5,10 @@ import type { World } from '../../world/world.ts';
 /** What was true when the leader of the real cluster responded to an operator. */
 export interface Report {
   readonly at: number;
+  readonly sentAt: number;
+  readonly deliveredAt: number;
+  /** The leader's member ID. */
+  readonly leader: string;
   /** The leader's process and term. */
   readonly reign: string;
   readonly members: readonly string[];
@@ -19,7 +23,7 @@ export interface Sign {
   readonly notBefore: number;
 }
 
-interface Response extends Omit<Report, 'signs'> {
+interface Response extends Omit<Report, 'signs' | 'deliveredAt'> {
   /** The leader's process, whose records outlast a term. */
   readonly listener: string;
   /** Undefined unless the response truthfully shows the leader's records of contact. */
@@ -46,6 +50,11 @@ export class Reports {
     });
   }
 
+  /** The processes that have had a report. */
+  get processes(): readonly string[] {
+    return [...this.#reports.keys()];
+  }
+
   /** Oldest first. */
   to(process: string): readonly Report[] {
     return this.#reports.get(process) ?? [];
@@ -69,15 +78,24 @@ export class Reports {
         ? new Map(members.map((id) => [id, store.records.lastContact(leader.name, id)]))
         : undefined;
     const reign = `${leader.name} ${leader.raft.disk.term}`;
-    this.#inTransit.set(exchange, { at: now, listener: leader.name, reign, members, contacts });
+    this.#inTransit.set(exchange, {
+      at: now,
+      sentAt: exchange.sentAt,
+      leader: leader.id,
+      listener: leader.name,
+      reign,
+      members,
+      contacts,
+    });
   }
 
   #delivered(exchange: Exchange): void {
     const response = this.#inTransit.get(exchange);
     if (response === undefined) return;
     const { name } = exchange.process;
-    const { at, reign, members, contacts } = response;
-    const report = { at, reign, members, signs: this.#signsIn(response, this.#baselines.get(name)) };
+    const { at, sentAt, leader, reign, members, contacts } = response;
+    const signs = this.#signsIn(response, this.#baselines.get(name));
+    const report = { at, sentAt, deliveredAt: this.#world.now, leader, reign, members, signs };
     if (contacts) this.#baselines.set(name, response);
     const reports = this.#reports.get(name) ?? [];
     this.#reports.set(name, reports);

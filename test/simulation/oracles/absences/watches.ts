@@ -56,7 +56,13 @@ export class Watches {
     return this.#since(process, 'pods', (pods) => !pods.has(pod));
   }
 
-  /** Since when it has been shown both. */
+  /** Whether it was shown the pod at some moment since `from`. */
+  showed(process: string, pod: string, from: number): boolean {
+    const versions = this.#versions.get(`${process} pods`) ?? [];
+    return this.absentSince(process, pod) > from && versions.some(({ objects }) => objects.has(pod));
+  }
+
+  /** Since when it has been shown that the pod is out of range and does not exist. */
   goneSince(process: string, pod: string): number {
     return Math.max(this.scaledAwaySince(process, pod), this.absentSince(process, pod));
   }
