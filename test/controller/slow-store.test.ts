@@ -7,7 +7,7 @@ import { World } from './fakes/world.ts';
 async function outcomeOf(type: SlowStore, delay: number): Promise<string> {
   const world = await World.scaledDown();
   respondSlowly(world, type, delay);
-  // rqlite has no record of the time since the last poll, so its delay starts again.
+  // rqlite has no record of the time since the last poll, so that time does not count.
   const end = world.clock.now().monotonic + 80_000;
   while (world.store.sent.length === 0 && world.clock.now().monotonic < end)
     await world.clock.advance(Math.max(await world.reconcile(), 5000));

@@ -56,9 +56,10 @@ export function delayElapsed(target: Target, context: Context): Refusal | undefi
   const since = delayStartOf(target, memory);
   if (since === undefined) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
   const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
-  const until = Math.max(since + delay, (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence);
+  const end = since + delay;
+  const until = Math.max(end, (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence);
   if (now.monotonic >= until) return undefined;
-  const message = until > since + delay ? describeFreshSilence(target) : describeWait(target, delay, context);
+  const message = until > end ? describeFreshSilence(target) : describeWait(target, delay, context);
   return refuse('Waiting', 'Settling', message, until);
 }
 

@@ -1,5 +1,5 @@
 import type { StoredSilence } from '../../api/status-members.ts';
-import type { Facts, Moment, PodOrdinal, StoreTraits } from '../model/observation.ts';
+import type { Facts, Moment, PodOrdinal, RememberedDisk, StoreTraits } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { ClusterState } from '../views/cluster-state.ts';
 import type { PodView } from '../views/leadership.ts';
@@ -43,6 +43,7 @@ interface Subject {
   readonly id: string;
   readonly absenceKey: string;
   readonly podOrdinal: PodOrdinal | undefined;
+  readonly formerDisk?: RememberedDisk | undefined;
 }
 
 interface Timers {
@@ -164,8 +165,9 @@ function keptSilence(
 /** Whether a break lies between the start of the absence and this process's first report. */
 function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inputs: Inputs): boolean {
   if (!awake || awake.since > absentSince || leader.queriedAt - absentSince > longestGap) return true;
-  // Only a poll shows a lost disk, so a new operator leader finds it after the store is awake.
-  return absentSince - awake.since <= longestGap && storedSilenceOf(subject, inputs) !== undefined;
+  // An absence may be older than its timer, if the poll that found the store awake found it too. A lost disk always is.
+  const mayBeOlder = subject.formerDisk !== undefined || storedSilenceOf(subject, inputs) !== undefined;
+  return mayBeOlder && absentSince - awake.since <= longestGap;
 }
 
 function followsBreak(next: Report, before: SilenceTimer, { absentSince, awake }: Poll, traits: StoreTraits): boolean {

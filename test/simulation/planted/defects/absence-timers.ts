@@ -65,11 +65,11 @@ export const absenceTimerDefects: readonly Defect[] = [
     edits: [
       {
         file: delayChecks,
-        find: '  const until = since + delay;',
+        find: '  const end = since + delay;',
         replace: `  const seen = \`\${target.absenceKey} \${since}\`;
   const seenAt = wallTimes.get(seen) ?? now.wall;
   wallTimes.set(seen, seenAt);
-  const until = now.monotonic + seenAt + delay - now.wall;`,
+  const end = now.monotonic + seenAt + delay - now.wall;`,
       },
       {
         file: delayChecks,
@@ -82,7 +82,7 @@ export const absenceTimerDefects: readonly Defect[] = [
   {
     name: 'delay halved',
     why: 'a member is dead after the configured delay, and no sooner',
-    edits: [{ file: delayChecks, find: 'until = since + delay;', replace: 'until = since + delay / 2;' }],
+    edits: [{ file: delayChecks, find: 'end = since + delay;', replace: 'end = since + delay / 2;' }],
     likely: '41',
   },
   {
