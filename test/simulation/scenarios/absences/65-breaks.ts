@@ -120,7 +120,7 @@ const addedByHand = scenario(
     stage.store.ungraceful();
     stage.scale(4);
     await stage.verdict('arc-4', 'Waiting', 'Settling');
-    await stage.pass(delay / 4);
+    await stage.pass(8_000);
     store.leader?.raft.change({ kind: 'removeServer', id: 'arc-4' }, () => {});
     // On etcd the new member has another ID, which shows the change even between two polls.
     await stage.pass(options.store === 'Etcd' ? 200 : delay / 4);
