@@ -30,6 +30,7 @@ export const survivorKeepsCrashing: Script = {
     run.release('arc-1');
     await run.settled(ids(3));
     run.expectDeletes({ member: 'arc-4', status: 200 }, { member: 'arc-3', status: 200 });
+    await run.snapshot('both removed');
   },
 };
 

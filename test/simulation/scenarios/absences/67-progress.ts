@@ -57,6 +57,28 @@ const hangingFollower = scenario(
   },
 );
 
+const lostDisk = scenario(
+  '67e',
+  'quorum is lost late in the delay of a member whose volume is lost',
+  { store: 'Etcd', replicas: 3, spec: { removal: { delay: '120s', lostDisks: 'Remove' } } },
+  async (stage) => {
+    await stage.healthy();
+    stage.store.ungraceful();
+    stage.pods.startEmpty('arc-1');
+    await stage.verdict('arc-1', 'Waiting', 'Settling', /Volume was lost/);
+    await stage.pass(100_000);
+    // A new leader may admit the empty pod under its old ID.
+    stage.pods.hold('arc-1');
+    stage.pods.stayDown('arc-2');
+    await stage.pass(30_000);
+    stage.pods.release('arc-2');
+    await stage.until('the removal of arc-1', () => stage.sent.length > 0, 20_000 + slack);
+    stage.pods.release('arc-1');
+    await stage.settled({ voters: ['arc-0', 'arc-1~2', 'arc-2'] });
+    stage.expectDeletes(['arc-1']);
+  },
+);
+
 function scaleToThree(stage: Stage): void {
   stage.store.ungraceful();
   stage.scale(3);
@@ -68,4 +90,10 @@ async function bothRemoved(stage: Stage, within?: number): Promise<void> {
   stage.expectDeletes(['arc-4', 'arc-3']);
 }
 
-export const progress: readonly Scenario[] = [simulated(survivorKeepsCrashing), rollout, failover, hangingFollower];
+export const progress: readonly Scenario[] = [
+  simulated(survivorKeepsCrashing),
+  rollout,
+  failover,
+  hangingFollower,
+  lostDisk,
+];
