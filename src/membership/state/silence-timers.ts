@@ -1,5 +1,5 @@
 import type { StoredSilence } from '../../api/status-members.ts';
-import type { Facts, Moment, PodOrdinal, RememberedDisk, StoreTraits } from '../model/observation.ts';
+import type { Facts, Moment, PodOrdinal, StoreTraits } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import type { ClusterState } from '../views/cluster-state.ts';
 import type { PodView } from '../views/leadership.ts';
@@ -43,7 +43,6 @@ interface Subject {
   readonly id: string;
   readonly absenceKey: string;
   readonly podOrdinal: PodOrdinal | undefined;
-  readonly formerDisk?: RememberedDisk | undefined;
 }
 
 interface Timers {
@@ -133,7 +132,7 @@ function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: P
   const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
   const isNew = before ? isMember && !before.isMember : !wasListed(id, facts);
-  const hasResumed = before ? followsBreak(report, before, poll, inputs.traits) : beginsLate(subject, poll, inputs);
+  const hasResumed = before ? followsBreak(report, before, poll, inputs.traits) : beginsLate(poll);
   const kept = isNew ? 0 : keptSilence(subject, before, { report, contact }, inputs);
   const start = isNew || hasResumed ? report.respondedAt - kept : (before?.since ?? absentSince);
   const since = Math.max(start, heardAt ?? -Infinity);
@@ -162,12 +161,9 @@ function keptSilence(
   return before?.observed ?? restoredSilence(subject, report, inputs);
 }
 
-/** Whether a break lies between the start of the absence and this process's first report. */
-function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inputs: Inputs): boolean {
-  if (!awake || awake.since > absentSince || leader.queriedAt - absentSince > longestGap) return true;
-  // An absence may be older than its timer, if the poll that found the store awake found it too. A lost disk always is.
-  const mayBeOlder = subject.formerDisk !== undefined || storedSilenceOf(subject, inputs) !== undefined;
-  return mayBeOlder && absentSince - awake.since <= longestGap;
+/** Whether a break precedes this process's first report. An absence that the waking poll finds may be older than its timer. */
+function beginsLate({ leader, absentSince, awake }: Poll): boolean {
+  return !awake || awake.foundAt >= absentSince || leader.queriedAt - absentSince > longestGap;
 }
 
 function followsBreak(next: Report, before: SilenceTimer, { absentSince, awake }: Poll, traits: StoreTraits): boolean {
