@@ -1572,8 +1572,48 @@ spec:
                 coldStart:
                   description:
                     True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do
-                    not count as an outage.
+                    not count as an outage. False if they do, because the store was down before it was scaled to 0, or
+                    its start is overdue.
                   type: boolean
+                waits:
+                  description: Unfinished work and its deadlines (docs/reference/deadlines.md). No removal depends on it.
+                  type: array
+                  maxItems: 135
+                  items:
+                    type: object
+                    required:
+                      - kind
+                      - since
+                      - deadline
+                    properties:
+                      kind:
+                        description: One of Start, PodDeletion, Removal, Request, Evacuation, Scaling, Rollout.
+                        type: string
+                        minLength: 1
+                        maxLength: 64
+                      member:
+                        description: ID of the member, if the work concerns one.
+                        type: string
+                        minLength: 1
+                        maxLength: 256
+                      since:
+                        description: When the work was first observed.
+                        type: string
+                        format: date-time
+                      deadline:
+                        description: When the work is overdue, unless it makes progress.
+                        type: string
+                        format: date-time
+                      goal:
+                        description: Identifies what was requested. A new goal gets a new deadline.
+                        type: string
+                        maxLength: 1024
+                      remaining:
+                        description: The least work that was seen to remain. A lower number counts as progress.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int32
                 leftovers:
                   description: Former members whose leftover records in the store were cleaned up.
                   type: array

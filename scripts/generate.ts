@@ -18,6 +18,7 @@ import { metricsPage } from './generate-metrics-page.ts';
 import { reasonsPage } from './generate-reasons-page.ts';
 import { versionedFiles, withVersion } from './generate-version.ts';
 import { conceptsPage } from './pages/actions.ts';
+import { deadlinesPage } from './pages/deadlines.ts';
 import { flagsPage } from './pages/flags.ts';
 import { stalledPage } from './pages/stalled.ts';
 import { storesPage } from './pages/stores.ts';
@@ -47,6 +48,7 @@ const files = {
   [`${chart}/README.md`]: async () => chartReadme(await text(`${chart}/README.md`), await text(`${chart}/values.yaml`)),
   'docs/concepts.md': async () => conceptsPage(await text('docs/concepts.md'), await text(`${chart}/values.yaml`)),
   'docs/runbooks/stalled.md': async () => stalledPage(await text('docs/runbooks/stalled.md')),
+  'docs/reference/deadlines.md': async () => deadlinesPage(await text('docs/reference/deadlines.md')),
   'docs/stores/README.md': async () => storesPage(),
   'docs/reference/flags.md': async () => flagsPage(),
   'docs/reference/api.md': async () => apiPage(customResourceDefinition()),

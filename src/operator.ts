@@ -191,7 +191,7 @@ export class Operator {
         (cluster) => ({
           memory: this.#memories.get(cluster),
           removals: this.#counts.of(cluster),
-          now: clock.now().monotonic,
+          now: clock.now(),
         }),
       ),
     };

@@ -3,6 +3,9 @@
 # Only the leader replica exports RaftCluster metrics. After a failover the series have a different pod label and a
 # short gap, so the rules use `max by (namespace, name)` and `keep_firing_for` to keep firing. Unknown values have no
 # series: they never count as lost quorum, and RaftClusterStateUnknown covers them.
+#
+# A gap or an outage must not restart a `for` of several minutes, so those rules keep the last known value. Where the end
+# of a problem is only the absence of a series, raftcluster_writes_refused shows that the store's state is known.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -88,13 +91,18 @@ spec:
               {{ $labels.name }} -n {{ $labels.namespace }}` to see the certificate, and renew it.
             runbook: docs/runbooks/certificate-expiring.md
 
-        # Hibernation is intentional. A lost quorum and a stalled cluster have their own alerts.
+        # Hibernation is intentional. A lost quorum and a stalled cluster have their own alerts. The subquery is 0 while
+        # the state is unknown, 1 while it is known, and absent in an outage.
         - alert: RaftClusterStateUnknown
           expr: |
+            last_over_time((
             max by (namespace, name) (raftcluster_suspended) == 0
             unless on (namespace, name) raftcluster_fault_tolerance
             unless on (namespace, name) raftcluster_ready{reason=~"Hibernating|QuorumLost"}
             unless on (namespace, name) raftcluster_stalled
+            or group by (namespace, name) (raftcluster_suspended)
+            unless on (namespace, name) raftcluster_ready{reason=~"QuorumLost|NoLeader"}
+            )[4m:30s]) == 0
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -127,9 +135,11 @@ spec:
         # A single voter is a deliberate choice. Two voters tolerate no more failures than one, and fail twice as often.
         - alert: RaftClusterNoFaultTolerance
           expr: |
-            min by (namespace, name) (raftcluster_fault_tolerance) == 0
+            last_over_time((
+            min by (namespace, name) (raftcluster_fault_tolerance) >= 0
             and on (namespace, name) raftcluster_voters > 1
             unless on (namespace, name) raftcluster_ready{reason=~"NoLeader|SplitBrain"}
+            )[4m:30s]) == 0
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -147,8 +157,10 @@ spec:
         # There is no such alert for zones: one or two zones are often deliberate, and then no zone can fail.
         - alert: RaftClusterSharedNode
           expr: |
-            min by (namespace, name) (raftcluster_node_fault_tolerance) == 0
+            last_over_time((
+            min by (namespace, name) (raftcluster_node_fault_tolerance)
             and on (namespace, name) raftcluster_fault_tolerance > 0
+            )[4m:30s]) == 0
           for: 1h
           keep_firing_for: 5m
           labels:
@@ -162,9 +174,11 @@ spec:
 
         - alert: RaftClusterVoterNotLive
           expr: |
-            max by (namespace, name) (raftcluster_dead_voters) > 0
+            last_over_time((
+            max by (namespace, name) (raftcluster_dead_voters)
             and on (namespace, name) raftcluster_fault_tolerance > 0
             and on (namespace, name) raftcluster_oldest_dead_voter_age_seconds == 0
+            )[4m:30s]) > 0
           for: 30m
           keep_firing_for: 5m
           labels:
@@ -179,7 +193,8 @@ spec:
         # Copying a large stream after a restart takes minutes.
         - alert: RaftClusterReplicasBehind
           expr: |
-            max by (namespace, name) (raftcluster_members_behind)
+            max by (namespace, name) (last_over_time(raftcluster_members_behind[4m]))
+            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_members_behind)
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -194,7 +209,8 @@ spec:
         # The pod has already restarted several times. A leader change can put acknowledged writes at risk.
         - alert: RaftClusterMayHaveLostDisk
           expr: |
-            max by (namespace, name) (raftcluster_members{reason="MayHaveLostDisk"}) > 0
+            max by (namespace, name) (last_over_time(raftcluster_members{reason="MayHaveLostDisk"}[2m])) > 0
+            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_members{reason="MayHaveLostDisk"})
           for: 3m
           keep_firing_for: 5m
           labels:
@@ -210,7 +226,8 @@ spec:
         # A new pod normally joins within seconds, and is not a member until then.
         - alert: RaftClusterMemberMissing
           expr: |
-            max by (namespace, name) (raftcluster_ready{reason="MemberMissing"}) == 0
+            max by (namespace, name) (last_over_time(raftcluster_ready{reason="MemberMissing"}[4m])) == 0
+            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_ready{reason="MemberMissing"})
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -223,12 +240,14 @@ spec:
               to see the pod and the cause.
             runbook: docs/runbooks/member-missing.md
 
-        # The removal delay plus 15 minutes. Without quorum nothing can be removed, which another alert reports.
+        # The removal delay plus 15 minutes, or the later deadline that the hourly limit or an evacuation sets. A lasting
+        # outage has its own alert, and the offset leaves time for the removal after it.
         - alert: RaftClusterDeadVoterNotRemoved
           expr: |
-            max by (namespace, name) (raftcluster_oldest_dead_voter_age_seconds)
-            > on (namespace, name) (max by (namespace, name) (raftcluster_removal_delay_seconds) + 900)
-            and on (namespace, name) raftcluster_fault_tolerance >= 0
+            last_over_time((max by (namespace, name) (raftcluster_oldest_dead_voter_age_seconds))[4m:30s])
+            > on (namespace, name) (last_over_time((max by (namespace, name) (raftcluster_removal_delay_seconds))[4m:30s]) + 900)
+            and on (namespace, name) max_over_time(raftcluster_fault_tolerance[10m] offset 5m) >= 0
+            unless on (namespace, name) last_over_time((min by (namespace, name) (raftcluster_wait_remaining_seconds{kind="Removal"}))[4m:30s]) > 0
           for: 1m
           keep_firing_for: 5m
           labels:
@@ -245,6 +264,7 @@ spec:
         - alert: RaftClusterRemovalUnconfirmed
           expr: |
             max by (namespace, name) (max_over_time(raftcluster_members{reason="RemovalUnconfirmed"}[5m]))
+            or last_over_time((max by (namespace, name) (raftcluster_stalled{reason="RemovalUnconfirmed"}))[4m:30s])
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -259,7 +279,8 @@ spec:
 
         - alert: RaftClusterStalled
           expr: |
-            max by (namespace, name, reason) (raftcluster_stalled{reason!~"RemovalUnconfirmed|RolloutWaiting"})
+            max by (namespace, name, reason) (last_over_time(raftcluster_stalled{reason!~"RemovalUnconfirmed|RolloutWaiting"}[4m]))
+            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_stalled)
           for: 5m
           keep_firing_for: 5m
           labels:
@@ -272,10 +293,12 @@ spec:
               describe raft {{ $labels.name }} -n {{ $labels.namespace }}` to see what to fix.
             runbook: docs/runbooks/stalled.md
 
-        # Every drain blocks further evictions until its pod is back, so only a long block is reported.
+        # Every drain blocks further evictions until its pod is back, so only a long block is reported. A rollout that
+        # has made progress in the last minute restarts the timer.
         - alert: RaftClusterDisruptionBlocked
           expr: |
-            max by (namespace, name, operation) (raftcluster_disruption_blocked) == 1
+            last_over_time((max by (namespace, name, operation) (raftcluster_disruption_blocked))[4m:30s]) == 1
+            unless on (namespace, name) raftcluster_wait_remaining_seconds{kind="Rollout"} > 540
           # Fires before EKS gives up on a drain, after 15 minutes.
           for: 10m
           keep_firing_for: 5m
@@ -293,7 +316,8 @@ spec:
 
         - alert: RaftClusterGuardInactive
           expr: |
-            max by (namespace, name, reason) (raftcluster_disruption_guarded) == 0
+            max by (namespace, name, reason) (last_over_time(raftcluster_disruption_guarded[4m])) == 0
+            unless on (namespace, name) raftcluster_disruption_guarded == 1
           for: 15m
           keep_firing_for: 5m
           labels:
@@ -310,7 +334,7 @@ spec:
 
         - alert: RaftClusterSuspended
           expr: |
-            max by (namespace, name) (raftcluster_suspended) == 1
+            last_over_time((max by (namespace, name) (raftcluster_suspended))[4m:30s]) == 1
           for: 1d
           labels:
             severity: info

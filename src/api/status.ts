@@ -7,6 +7,7 @@ import { deletionGuard, disruptionGuard } from './status-guards.ts';
 import { absentees, dataCheck, disks, members, statefulSets } from './status-members.ts';
 import { decommissioned, leftovers, pendingRemovals, removal, removals } from './status-removals.ts';
 import { count, counter, memberId, message, time } from './status-values.ts';
+import { waits } from './status-waits.ts';
 import { conditions } from './conditions.ts';
 
 const scaling = z
@@ -135,10 +136,15 @@ export const raftClusterStatus = z
     deletionGuard: deletionGuard.optional(),
     disks: disks.optional(),
     dataCheck: dataCheck.optional(),
-    coldStart: z.boolean().optional().meta({
-      description:
-        'True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do not count as an outage.',
-    }),
+    coldStart: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do not count as an outage. ' +
+          'False if they do, because the store was down before it was scaled to 0, or its start is overdue.',
+      }),
+    waits: waits.optional(),
     leftovers: leftovers.optional(),
     decommissioned: decommissioned.optional(),
     removal: removal.optional(),

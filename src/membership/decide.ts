@@ -5,6 +5,7 @@ import type { Environment } from './assess/build-context.ts';
 import { confirm } from './model/action.ts';
 import type { Action, Confirmed } from './model/action.ts';
 import type { CachedObservation, FreshObservation, Moment, Observation } from './model/observation.ts';
+import { timeLeft } from './model/wait.ts';
 import { plan } from './plan/plan.ts';
 import { hasTimer, predictRemoval, requeueAt } from './requeue.ts';
 import { isAtRest } from './rest.ts';
@@ -56,28 +57,28 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
   if (settings.suspend) return verifyWhileSuspended(context);
 
   const cluster = assess(context);
-  const { action, scaling, guard } = plan(cluster, environment.holder);
-  const status = renderStatus(context, cluster, scaling, guard);
+  const { action, scaling, guard, waits } = plan(cluster, environment.holder);
+  const status = renderStatus(context, cluster, { scaling, guard, waits });
 
   const { assessments, unsettled, next } = cluster;
   const memory = {
     ...context.memory,
     unsettled,
-    scalingWait: scaling?.scalingWait,
     failingSince: guard.failingSince,
     exemptPod: guard.exemptPod,
     rolloutWait: guard.rolloutWait,
     refusedBudget: guard.refusedBudget,
     predictedRemoval: predictRemoval(next, context),
   };
-  const planned = [scaling?.until, guard.until];
+  const planned = [scaling?.until, guard.until, ...waits.map((wait) => now.monotonic + Math.ceil(timeLeft(wait, now)))];
   const after = { ...context, memory };
   const isIdle = !action && !guard.change && guard.isRollingOut !== true;
   return {
     status,
     action: action && observation.freshness === 'fresh' ? confirm(action, observation) : action,
     budgetChange: guard.change,
-    statusOnceWritten: guard.onceWritten && renderStatus(context, cluster, scaling, guard.onceWritten),
+    statusOnceWritten:
+      guard.onceWritten && renderStatus(context, cluster, { scaling, guard: guard.onceWritten, waits }),
     memory,
     requeueAt: requeueAt(after, assessments, planned),
     isAtRest: isIdle && isAtRest(after, status) && !hasTimer(after, assessments, planned),

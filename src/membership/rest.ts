@@ -7,9 +7,9 @@ import type { Context } from './state/context.ts';
  * and timers.
  */
 export function isAtRest({ facts, memory }: Pick<Context, 'facts' | 'memory'>, status: RaftClusterStatus): boolean {
-  const { conditions, absentees, pendingRemovals, dataCheck } = status;
+  const { conditions, absentees, pendingRemovals, dataCheck, waits } = status;
   const isTrue = (type: string) => conditions?.find((each) => each.type === type)?.status === 'True';
-  const open = [pendingRemovals, dataCheck, memory.unsettled, memory.scalingWait, memory.refusedBudget];
+  const open = [pendingRemovals, dataCheck, memory.unsettled, waits, memory.refusedBudget];
   return (
     facts.isSteady === true &&
     isTrue('Ready') &&

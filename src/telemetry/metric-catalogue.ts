@@ -70,7 +70,11 @@ export const metricCatalogue: Readonly<Record<string, Metric>> = {
   ),
   raftcluster_oldest_dead_voter_age_seconds: gauge(
     cluster,
-    'Time since the pod of the oldest dead voter was seen scaled away and deleted, or 0 if there is none. An outage restarts it.',
+    'Time since the pod of the oldest dead voter was seen scaled away and deleted, or 0 if there is none. It continues through outages and failovers.',
+  ),
+  raftcluster_wait_remaining_seconds: gauge(
+    [...cluster, 'kind'],
+    'Time until the earliest deadline of that kind in status.waits. Negative if it has passed, and absent without such work.',
   ),
   raftcluster_members: gauge(
     [...cluster, 'verdict', 'reason'],

@@ -2,8 +2,10 @@ import { expect, test } from '@jest/globals';
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
+import { alertDeadlines, waitKinds } from '../../src/api/deadlines.ts';
 import { metricCatalogue } from '../../src/telemetry/metric-catalogue.ts';
 import { alertRules } from './alert-rules.ts';
+import { seconds } from './mutations.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -46,3 +48,14 @@ test.each(rules)(
     expect(description.length).toBeGreaterThan(summary.length);
   },
 );
+
+const ruleOf = (name: string) => rules.find(({ alert }) => alert === name);
+
+test.each(Object.entries(alertDeadlines))('%s waits for as long as the table of deadlines says', (alert, after) => {
+  expect(seconds(ruleOf(alert)?.for ?? '') * 1000).toBe(after);
+});
+
+test('the alerts on waits use the deadlines of the operator', () => {
+  expect(ruleOf('RaftClusterDeadVoterNotRemoved')?.expr).toContain(`+ ${waitKinds.Removal.after / 1000})`);
+  expect(ruleOf('RaftClusterDisruptionBlocked')?.expr).toContain(`> ${waitKinds.Rollout.after / 1000 - 60}\n`);
+});

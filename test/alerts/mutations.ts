@@ -36,7 +36,10 @@ export function mutationsOf(rule: AlertRule): readonly Mutation[] {
       withExpr(`one label missing in "${oneLine(expr)}"`, expr),
     ),
     ...replaced(rule.expr, /\[\w+\]/g, () => ['[1m]']).map((expr) => withExpr('a shorter window', expr)),
-    ...replaced(rule.expr, /(?<=^\w+ by )\([^)]*\)/g, () => ['(cluster)']).map((expr) =>
+    ...replaced(rule.expr, /\[\w+:30s\]/g, () => ['[30s:30s]']).map((expr) =>
+      withExpr(`a shorter subquery in "${oneLine(expr)}"`, expr),
+    ),
+    ...replaced(rule.expr, /(?<=^(?:last_over_time\(\(\s*)?\w+ by )\([^)]*\)/g, () => ['(cluster)']).map((expr) =>
       withExpr('another grouping', expr),
     ),
   ];
@@ -79,7 +82,7 @@ function oneLine(expr: string): string {
   return expr.trim().replaceAll('\n', ' ');
 }
 
-function seconds(duration: string): number {
+export function seconds(duration: string): number {
   const units: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400 };
   const [, number = '0', unit = 's'] = /^(\d+)([smhd])$/.exec(duration) ?? [];
   return Number(number) * (units[unit] ?? 1);

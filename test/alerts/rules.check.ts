@@ -12,6 +12,7 @@ import { mutationsOf } from './mutations.ts';
 import { checkRules, testRules } from './promtool.ts';
 import { certificateScenarios } from './scenarios/certificates.ts';
 import { disruptionScenarios } from './scenarios/disruptions.ts';
+import { interruptionScenarios } from './scenarios/interruptions.ts';
 import { operatorScenarios } from './scenarios/operator.ts';
 import { quorumScenarios } from './scenarios/quorum.ts';
 import { readinessScenarios } from './scenarios/readiness.ts';
@@ -31,6 +32,7 @@ const scenarios = [
   ...removalScenarios,
   ...unknownStateScenarios,
   ...disruptionScenarios,
+  ...interruptionScenarios,
   ...operatorScenarios,
 ].filter(isSelected);
 const rules = alertRules().filter(isSelected);

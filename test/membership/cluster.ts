@@ -1,3 +1,4 @@
+import { deadlines } from '../../src/api/deadlines.ts';
 import { raftClusterStatus } from '../../src/api/raftcluster.ts';
 import { stalledReasons } from '../../src/api/stalled-reasons.ts';
 import type { Context } from '../../src/membership/state/context.ts';
@@ -96,6 +97,12 @@ export class Cluster extends World {
     const stalled = decision.status.conditions?.find(({ type }) => type === 'Stalled');
     if (stalled && !(stalled.reason in stalledReasons))
       throw new Error(`Stalled has the reason ${stalled.reason}, which src/api/stalled-reasons.ts does not list`);
+    const { conditions = [], members = [] } = decision.status;
+    const endless = [
+      ...conditions.filter(({ type }) => type === 'Reconciling'),
+      ...members.filter(({ verdict }) => verdict === 'Waiting'),
+    ].find(({ reason }) => deadlines[reason].length === 0);
+    if (endless) throw new Error(`${endless.reason} is a wait, but has no deadline in src/api/deadlines.ts`);
     if (!(decision.requeueAt > this.now().monotonic))
       throw new Error(`requeueAt is ${decision.requeueAt}, but the time is ${this.now().monotonic}`);
     this.status = decision.status;

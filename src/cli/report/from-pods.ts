@@ -160,8 +160,8 @@ function failureOf(result: ReadResult | undefined) {
 
 /** The operator's findings behind the faults of the summary. Its others advise on a RaftCluster, which a query makes up. */
 function faultFindings({ status }: Inspection, cluster: ClusterAssessment): readonly ReportFinding[] {
-  const { scaling, guard } = plan(cluster, cluster.context.facts.cluster.uid);
-  const { findings } = diagnose({ ...cluster, scaling, guard });
+  const { scaling, guard, waits } = plan(cluster, cluster.context.facts.cluster.uid);
+  const { findings } = diagnose({ ...cluster, scaling, guard, waits });
   return faultsIn(status).flatMap(({ source }) => {
     const own = findings.filter((finding) => finding.source === source).map(withoutLooks);
     return source === 'Membership' ? merged(inNameOrder(own.map((each) => [each.subjects[0] ?? '', each]))) : own;

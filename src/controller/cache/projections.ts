@@ -128,6 +128,7 @@ export function projectPod(
   const containers = hasEnded(field(object, 'status')) ? undefined : containersOf(object);
   const problem = problemIn(field(object, 'status'));
   const createdAt = timeOf(object.metadata.creationTimestamp);
+  const graceEndsAt = timeOf(deletionTimestamp);
   const startedAt = latestStart(field(object, 'status'));
   const startingSince = startingSinceOf(field(object, 'status'), startedAt);
   const dueAt = readyDueAt(object);
@@ -155,6 +156,7 @@ export function projectPod(
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
     ...(createdAt !== undefined && { createdAt }),
+    ...(graceEndsAt !== undefined && { graceEndsAt }),
     ...(containers && { containers }),
     ...(startedAt > 0 && { startedAt }),
     ...(startingSince !== undefined && { startingSince }),

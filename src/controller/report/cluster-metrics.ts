@@ -1,6 +1,8 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { messagesMissing } from '../../api/replica-problems.ts';
+import type { Moment } from '../../membership/model/observation.ts';
+import { timeLeft } from '../../membership/model/wait.ts';
 import { idKey, ordinalKey } from '../../membership/state/absence-timers.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Sample, Sampled } from '../../ports/metrics.ts';
@@ -12,8 +14,7 @@ import { keyOf } from '../cache/resource.ts';
 interface ClusterState {
   readonly memory: Memory | undefined;
   readonly removals: Counts;
-  /** Monotonic milliseconds. */
-  readonly now: number;
+  readonly now: Moment;
 }
 
 /** A sample value, with any labels besides those of its RaftCluster. */
@@ -62,6 +63,12 @@ const metrics: Readonly<Record<string, ValuesOf<CachedCluster>>> = {
   zone_fault_tolerance: unlessSuspended(({ zoneFaultTolerance }) => ifKnown(zoneFaultTolerance)),
   oldest_dead_voter_age_seconds: unlessSuspended((status, known) =>
     status.voters === undefined ? [] : [oldestDeadVoter(status, known)],
+  ),
+  wait_remaining_seconds: unlessSuspended(({ waits = [] }, { now }) =>
+    [...Map.groupBy(waits, ({ kind }) => kind)].map(([kind, alike]) => [
+      Math.min(...alike.map((wait) => timeLeft(wait, now))) / 1000,
+      { kind },
+    ]),
   ),
   members: unlessSuspended(membersByReason),
   ready: unlessSuspended(({ conditions = [] }) =>
@@ -124,9 +131,10 @@ function guardIn({ conditions = [] }: RaftClusterStatus) {
 
 function blockedDisruptions(status: RaftClusterStatus): readonly Value[] {
   if (!status.disruptionGuard) return [];
+  const isHeld = status.waits?.some(({ kind }) => kind === 'Rollout') === true;
   return [
     [+(status.disruptionGuard.evictionsAllowed === 0), { operation: 'eviction' }],
-    [+guardIn(status).some(({ reason }) => reason === 'RolloutWaiting'), { operation: 'rollout' }],
+    [+(isHeld || guardIn(status).some(({ reason }) => reason === 'RolloutWaiting')), { operation: 'rollout' }],
   ];
 }
 
@@ -134,17 +142,21 @@ function ifKnown(value: number | undefined): readonly Value[] {
   return value === undefined ? [] : [value];
 }
 
-/** The age in seconds of the oldest absence timer of a dead voter, or 0 if there is none. An outage restarts it. */
-function oldestDeadVoter({ members = [] }: RaftClusterStatus, { memory, now }: ClusterState): number {
+/** For how many seconds the oldest dead voter has awaited its removal, or 0 if there is none. */
+function oldestDeadVoter(
+  { members = [], waits = [], leader }: RaftClusterStatus,
+  { memory, now }: ClusterState,
+): number {
   const ages = members
     .filter(({ live, suffrage }) => !live && suffrage === 'Voter')
-    .flatMap(({ id, statefulSet, ordinal }) => [
-      idKey(id),
-      ...(statefulSet === undefined || ordinal === undefined ? [] : [ordinalKey(statefulSet, ordinal)]),
-    ])
-    .flatMap((key) => memory?.absenceTimers.get(key) ?? [])
-    .map(({ since }) => (now - Math.max(since, memory?.awake?.since ?? since)) / 1000);
-  return Math.max(0, ...ages);
+    .map(({ id, statefulSet = '', ordinal = 0 }) => {
+      const wait = waits.find(({ kind, member }) => kind === 'Removal' && member === id);
+      if (wait) return now.wall - Number(parseTime(wait.since));
+      // An outdated CRD drops `status.waits`, which must not silence the alert.
+      const timer = memory?.absenceTimers.get(ordinalKey(statefulSet, ordinal)) ?? memory?.absenceTimers.get(idKey(id));
+      return timer && leader !== undefined ? now.monotonic - timer.since : 0;
+    });
+  return Math.max(0, ...ages) / 1000;
 }
 
 function membersByReason({ members = [] }: RaftClusterStatus): readonly Value[] {

@@ -1,3 +1,4 @@
+import { waitKinds } from '../../api/deadlines.ts';
 import { podName } from '../model/observation.ts';
 import { groupCountOf, holdingsOf } from '../views/replicas.ts';
 import type { Context } from '../state/context.ts';
@@ -8,7 +9,7 @@ import type { Target } from '../state/target.ts';
 type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits' | 'now'>;
 
 /** How long an evacuation may go without moving a group before it is reported as blocked. Milliseconds. */
-export const evacuationDeadline = 600_000;
+export const evacuationDeadline = waitKinds.Evacuation.after;
 
 /** Tracks the progress of every leaving member that may hold replicas. Undefined if there is none. */
 export function evacuationsIn(

@@ -12,6 +12,7 @@ type Default = readonly [kind: DescribedKind, lead: string, condition?: string] 
 /** For the reasons that need a user, and whose message may only say what is the case. */
 const defaults: Partial<Record<Reason, Default>> = {
   DataAtRisk: ['BringBackPods', 'Bring the pod back with its PVC'],
+  DeadVoterPending: ['ReadLogs', 'Look for repeated crashes, elections or errors in the logs of the voters'],
   DisksUnseen: ['EditSpec', 'unset spec.removal.lostDisks', 'If you cannot fix that'],
   Hibernating: ['BringBackPods', 'To resume, scale the StatefulSets back up'],
   IdentityAmbiguous: ['EditSpec', 'add its ID to spec.decommission', 'If the member is permanently gone'],

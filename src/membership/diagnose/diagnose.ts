@@ -7,6 +7,7 @@ import type { ConditionType } from '../../api/conditions.ts';
 import type { Absentee } from '../assess/absentees.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
+import { isOverdue } from '../model/wait.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
 import { withChartWarnings } from './chart-conflicts.ts';
@@ -17,6 +18,7 @@ import { noPodReady } from './conditions/serving.ts';
 import { withDefaultStep } from './default-steps.ts';
 import { explain } from './advice/explain.ts';
 import { diagnoseGuard } from './guard/guard.ts';
+import { describeOverdue } from './guard/rollout.ts';
 import { memberMessage } from './member-message.ts';
 
 /** What a reconcile has to tell its users, before any of it is rendered. */
@@ -30,7 +32,9 @@ export interface Diagnosis {
 
 /** Turns the facts and reasons of the layers below into findings and steps. */
 export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: GuardReport }): Diagnosis {
-  const results = { ...planned, guard: diagnoseGuard(planned.guard.outcome, planned.context) };
+  const { guard, waits, context } = planned;
+  const stalled = isOverdue('Rollout', waits, context.now) ? describeOverdue(guard) : undefined;
+  const results = { ...planned, guard: { ...diagnoseGuard(guard.outcome, context), stalled } };
   const conditions = new Map(
     draftConditions(results).map(([type, draft]) => [type, { ...draft, message: explain(draft.message, results) }]),
   );

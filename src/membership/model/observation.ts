@@ -183,6 +183,8 @@ export interface PodFacts extends Placement {
   /** UID of the StatefulSet that controls it. */
   readonly ownerUid: string | null;
   readonly terminating: boolean;
+  /** Its `deletionTimestamp`, in wall milliseconds of the API server. Only for deadlines. */
+  readonly graceEndsAt?: number;
   readonly ip: string | null;
   /** The revision of the template from which it was created. */
   readonly revision: string | undefined;

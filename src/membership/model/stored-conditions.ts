@@ -43,6 +43,17 @@ export function wasSuspended(facts: Stored): boolean {
   return stored('Suspended', facts) !== undefined;
 }
 
+/** Since when the store has been verified to be down, in wall milliseconds. */
+export function downSince(facts: Stored): number | undefined {
+  const health = stored('QuorumHealthy', facts);
+  return health?.status === 'False' ? parseTime(health.lastTransitionTime) : undefined;
+}
+
+/** Whether the last reconcile reported this stall. */
+export function wasStalledBy(reason: Condition['reason'], facts: Stored): boolean {
+  return stored('Stalled', facts)?.reason === reason;
+}
+
 function stored(type: ConditionType, { cluster }: Stored): Condition | undefined {
   return cluster.status.conditions?.find((condition) => condition.type === type);
 }

@@ -8,9 +8,8 @@ import { symptom } from '../model/explanation.ts';
 import type { Explanation, SymptomPart } from '../model/explanation.ts';
 import type { ConditionReport, ScalingRecord } from '../model/records.ts';
 import { wasScaled } from '../model/stored-conditions.ts';
-import type { Memory } from '../state/memory.ts';
+import { describeDeadline } from '../model/wait.ts';
 import { leavingPod } from '../state/planned-removal.ts';
-import { startingReason } from '../views/cold-start.ts';
 import { isHibernating } from '../views/hibernation.ts';
 import { isUndoDue, planRestorePod } from './actions/restore-pod.ts';
 import { planScaleUp } from './actions/scale-up.ts';
@@ -46,7 +45,7 @@ export function planScaling(cluster: ClusterAssessment, holder: string, stepWait
   const { record, isForeign } = continueRecord(set, size, context);
   const observed = { ...cluster, set, memberSet, desired: size.replicas, record, holder };
   if (set.replicas === 0 && isHibernating(facts, settings)) return { record: stored, finding: hibernating(observed) };
-  if (isForeign) return { record, finding: overruled(observed) };
+  if (isForeign) return { record, finding: overruled(observed), isStalled: true };
   return planStep({ ...observed, record: withReaddedMember(observed) }, stepWaits);
 }
 
@@ -55,12 +54,10 @@ function planStep(observed: ScalingContext, stepWaits: string | undefined): Scal
   const limit = limitOf(observed);
   const record = { ...observed.record, ...(limit && { stopsAt: limit.replicas }) };
   const scaling = { ...observed, record };
-  const progress = withDeadline(
+  const progress: Progress =
     stepWaits === undefined
       ? progressOf(scaling, limit)
-      : { finding: { status: 'False', reason: 'ScalingWaits', message: stepWaits } },
-    scaling,
-  );
+      : { finding: { status: 'False', reason: 'ScalingWaits', message: stepWaits } };
   return { ...progress, record, contested: contestOf(set, record, context) };
 }
 
@@ -144,28 +141,18 @@ interface Progress {
   readonly finding: ConditionReport;
   /** When time alone may change the outcome, in monotonic milliseconds. */
   readonly until?: number | undefined;
-  readonly scalingWait?: Memory['scalingWait'];
 }
 
-/** As `progressDeadlineSeconds` of a Deployment. Milliseconds. */
-const deadline = 600_000;
-
-/** Turns a wait with no end in sight into `ScalingBlocked` after the deadline. Scaling still continues when it can. */
-function withDeadline(progress: Progress, scaling: ScalingContext): Progress {
-  const { finding, until } = progress;
-  if (finding.reason !== 'ScalingWaits' || until !== undefined) return progress;
-  const { desired, context } = scaling;
-  // Nodes and images can take longer, and an alert reports a start that lasts.
-  if (context.state.problem?.reason === startingReason) return progress;
-  const { scalingWait: before } = context.memory;
-  const scalingWait = before?.desired === desired ? before : { desired, since: context.now.monotonic };
-  const due = scalingWait.since + deadline;
-  if (context.now.monotonic < due) return { ...progress, scalingWait, until: due };
-  const message = text`${finding.message} Scaling has made no progress for ${deadline / 60_000} minutes. ${overdue(scaling)}`;
-  return { finding: { ...finding, reason: 'ScalingBlocked', message }, scalingWait, isStalled: true };
+/** Reports scaling that has passed its deadline as `ScalingBlocked`. It still continues when it can. */
+export function asOverdue(scaling: ScalingPlan, cluster: ClusterAssessment): ScalingPlan {
+  const { finding, action } = scaling;
+  if (finding.reason === 'ScalingBlocked') return { ...scaling, isStalled: true };
+  if (action?.kind === 'Scale') return scaling;
+  const message = text`${finding.message} Scaling has made no progress for ${describeDeadline('Scaling')}. ${overdue(cluster)}`;
+  return { ...scaling, finding: { ...finding, reason: 'ScalingBlocked', message }, isStalled: true };
 }
 
-function overdue(scaling: ScalingContext): SymptomPart {
+function overdue(scaling: ClusterAssessment): SymptomPart {
   const { facts, settings, state } = scaling.context;
   const leaving = leavingPod(facts, settings);
   // Without a leader, no pod counts as live.

@@ -36,8 +36,6 @@ export interface Memory {
   readonly learnerChange?: { readonly startedAt: string; readonly until: number; readonly isOver: boolean } | undefined;
   /** When this process first saw each learner that has never run, by ID. */
   readonly unstartedLearners: ReadonlyMap<string, number>;
-  /** Since when scaling to `desired` replicas has been waiting for something that time alone does not end. */
-  readonly scalingWait?: { readonly desired: number; readonly since: number } | undefined;
   /** The last request to transfer leadership. */
   readonly leadershipTransfer?: { readonly from: string; readonly at: number } | undefined;
   /** The leaving members that may still hold replicas, by ID. */

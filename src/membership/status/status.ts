@@ -17,6 +17,7 @@ import type { Facts } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';
 import type { Settings } from '../model/settings.ts';
 import type { GuardReport } from '../plan/disruption/guard-state.ts';
+import type { Plan } from '../plan/plan.ts';
 import type { ScalingPlan } from '../plan/scaling.ts';
 import type { Context } from '../state/context.ts';
 import { trimRemovals, withLateRemovals } from '../state/removal-history.ts';
@@ -36,13 +37,12 @@ import { renderSetRows } from './set-rows.ts';
 export function renderStatus(
   context: Context,
   assessed: ClusterAssessment,
-  scaling: ScalingPlan | undefined,
-  guard: GuardReport,
+  { scaling, guard, waits }: Pick<Plan, 'scaling' | 'waits'> & { readonly guard: GuardReport },
 ): RaftClusterStatus {
   const { cluster } = context.facts;
   const accessError = removalAccessError(context);
   const deletionGuard = deletionGuardAfter(context);
-  const diagnosis = diagnose({ ...assessed, context, scaling, guard });
+  const diagnosis = diagnose({ ...assessed, context, scaling, guard, waits });
   const members = diagnosis.members.map((member) => rowOf(member, context));
   const known = counts(context);
   return {
@@ -68,6 +68,7 @@ export function renderStatus(
     ...disksAfter(context),
     ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
     ...(!hasStayingQuorum(context) && coldStartAfter(context)),
+    ...(waits.length > 0 && { waits }),
     ...recordsAfter(context),
     ...storedFindings(diagnosis.findings.map((finding) => withLook(finding, { ...assessed, context }))),
     conditions: renderConditions(diagnosis, context),

@@ -84,6 +84,7 @@ export function suspendedStatus(
     deletionGuard: _lists,
     findings: _findings,
     coldStart: _cold,
+    waits: _waits,
     ...status
   } = facts.cluster.status;
   const deletionGuard = deletionGuardAfter({ facts, settings });

@@ -1,12 +1,15 @@
 import { text } from '../../api/advice/text.ts';
+import { alertDeadlines } from '../../api/deadlines.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { someOf } from '../../api/text.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { podOfMember } from '../model/identity.ts';
 import { desiredPodsOf } from '../model/observation.ts';
-import type { Facts } from '../model/observation.ts';
+import type { Facts, Moment } from '../model/observation.ts';
 import { unschedulable } from '../model/pod-problem.ts';
 import type { Settings } from '../model/settings.ts';
+import { downSince, lastQuorumReason } from '../model/stored-conditions.ts';
+import { isOverdue } from '../model/wait.ts';
 import { leaderlessVoters } from './leaderless-voters.ts';
 import type { Diagnosis } from './no-leader.ts';
 import { describeNotRunning, desiredPods, failureOf, isSilent, whyNotRunning } from './not-running.ts';
@@ -29,6 +32,7 @@ interface Seen extends PodEvidence {
 export function unlessStarting(found: Diagnosis, seen: Seen): Diagnosis {
   const isLoss = found.reason === 'QuorumLost';
   if ((!isLoss && found.reason !== 'AdminUnreachable') || !isColdStart(seen)) return found;
+  if (seen.facts.cluster.status.coldStart === false) return found;
   const { usable, quorum } = voterPods(seen);
   // Silence alone is reported with its error, which may show a wrong address or port.
   const waiting = usable.filter((pod) => hasYetToRun(pod, seen) || (isLoss && isBooting(pod, seen)));
@@ -42,16 +46,37 @@ export function unlessStarting(found: Diagnosis, seen: Seen): Diagnosis {
   };
 }
 
-/** What the status keeps, so that a restart of the operator does not turn a start into an outage. */
-export function coldStartAfter(seen: Pick<Seen, 'facts' | 'settings'>): Pick<RaftClusterStatus, 'coldStart'> {
-  return isColdStart(seen) ? { coldStart: true } : {};
+interface History extends Pick<Seen, 'facts' | 'settings'> {
+  readonly now: Moment;
+}
+
+/** What the status keeps, so that a restart of the operator turns neither a start into an outage nor an outage into a start. */
+export function coldStartAfter(seen: History): Pick<RaftClusterStatus, 'coldStart'> {
+  if (!isColdStart(seen)) return {};
+  const { coldStart, waits = [] } = seen.facts.cluster.status;
+  return { coldStart: coldStart !== false && !isOverdue('Start', waits, seen.now) && !wasStoppedWhileDown(seen) };
+}
+
+/** Whether the store has no leader yet, and still has time to start. */
+export function isStartPending(seen: History & { readonly state: { readonly leader?: unknown } }): boolean {
+  return seen.state.leader === undefined && coldStartAfter(seen).coldStart === true;
+}
+
+/** An election does not count, nor the moment without quorum while a store is scaled to 0 in steps. */
+function wasStoppedWhileDown({ facts, settings, now }: History): boolean {
+  const { statefulSets = [], quorum = 0 } = facts.cluster.status;
+  const since = downSince(facts);
+  if (since === undefined || !isScaledToZero(facts, settings)) return false;
+  const desiredVoters = statefulSets.reduce((sum, { replicas, voters }) => sum + Math.min(replicas, voters), 0);
+  const hadFailed = lastQuorumReason(facts) === 'QuorumLost' && desiredVoters >= quorum;
+  return hadFailed || now.wall - since >= alertDeadlines.RaftClusterQuorumLost;
 }
 
 /** The store is new or was scaled to 0, and has not been up since. Ready pods show that even if they cannot be queried. */
 function isColdStart(seen: Pick<Seen, 'facts' | 'settings'>): boolean {
   const { facts, settings } = seen;
   const { coldStart, voters = 0 } = facts.cluster.status;
-  if (coldStart !== true && !isScaledToZero(facts, settings) && !isNew(facts, settings)) return false;
+  if (coldStart === undefined && !isScaledToZero(facts, settings) && !isNew(facts, settings)) return false;
   const pods = desiredPods(seen).map((name) => facts.pods.get(name));
   const ready = pods.filter((pod) => typeof pod === 'object' && pod.ready === true && !pod.terminating);
   return ready.length < quorumOf(Math.max(voters, pods.length));

@@ -47,7 +47,7 @@ export const quorumScenarios = [
     series: [reports('voters', '3x60'), reports('ready', '0x60', { reason: 'AdminUnreachable' })],
     silentAt: ['1m', '10m', '30m'],
   }),
-  lost('is silent about a store that is starting, however long', {
+  lost('is silent about a store that is starting, until the operator reports it as down', {
     series: [reports('voters', '3x60'), reports('ready', '0x60', { reason: 'ScalingUp' })],
     silentAt: ['1m', '10m', '30m'],
   }),

@@ -54,6 +54,7 @@ describe('after a rollback, the first version accepts', () => {
       'status.removal.receiverUid: is dropped',
       'status.members[].dead: is dropped',
       'status.members[].silence: is dropped',
+      'status.waits: is dropped',
       'status.findings: is dropped',
     ]);
     const found = seen.flatMap((status) => misfits(schema.status, status, 'status'));

@@ -76,7 +76,7 @@ function installedAt(wall: number, observation: CachedObservation): CachedObserv
 
 function seriesOfStatuses(namespace: string, statuses: readonly (RaftClusterStatus | undefined)[]): readonly Series[] {
   const found = new Map<string, { metric: string; labels: Sample['labels']; values: (number | undefined)[] }>();
-  const known = () => ({ memory: undefined, removals: { Removed: 0, NotRemoved: 0 }, now: 0 });
+  const known = () => ({ memory: undefined, removals: { Removed: 0, NotRemoved: 0 }, now: { monotonic: 0, wall: 0 } });
   for (const [index, status] of statuses.entries()) {
     const clusters = status ? [projectCluster(storedObject({ status, metadata: { namespace } }))] : [];
     for (const [metric, read] of Object.entries(clusterSamples(() => clusters, known))) {

@@ -227,7 +227,7 @@ export class World {
       (cluster) => ({
         memory: this.memories.get(cluster),
         removals: this.counts.of(cluster),
-        now: this.clock.now().monotonic,
+        now: this.clock.now(),
       }),
     );
     return seriesIn(await exposed(this.metrics, { ...this.controller.samples(), ...perCluster }));

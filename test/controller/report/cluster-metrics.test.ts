@@ -50,6 +50,18 @@ test('a missing voter ages from the start of its absence timer, regardless of sc
   expect(age(await samplesOf(world)) - age(before)).toBe(5);
 });
 
+test('an outage restarts neither the age of a dead voter nor its deadline', async () => {
+  const world = await World.scaledDown(4, { removal: { mode: 'Observe' } });
+  world.store.reading = () => ({ kind: 'failed', failure: 'unreachable', message: 'down' });
+  await world.reconcile();
+  await world.clock.advance(900_000);
+  world.store.reading = () => undefined;
+  await world.reconcile();
+  const samples = await samplesOf(world);
+  expect(age(samples)).toBeGreaterThan(960);
+  expect(samples).toContainEqual(expect.stringMatching(/^wait_remaining_seconds Removal: -/));
+});
+
 test('the oldest of several dead voters is reported', async () => {
   const world = await World.scaledDown(4, { removal: { mode: 'Observe' } });
   world.scale(3);
@@ -153,7 +165,7 @@ test('counts the members that stay behind in their streams', async () => {
   const status = world.status();
   const members = status.members?.map((row, index) => ({ ...row, ...(index < 2 && { replicaProblem: 'NotCurrent' }) }));
   const cluster = projectCluster(raftCluster({ status: { ...status, members } }));
-  const known = { memory: undefined, removals: { Removed: 0, NotRemoved: 0 }, now: 0 };
+  const known = { memory: undefined, removals: { Removed: 0, NotRemoved: 0 }, now: { monotonic: 0, wall: 0 } };
   const read = clusterSamples(
     () => [cluster],
     () => known,

@@ -112,6 +112,16 @@ export const fullStatus: Change = {
     },
   ],
   coldStart: true,
+  waits: [
+    {
+      kind: 'Removal',
+      member: 'arc-4',
+      since: '2027-01-31T12:00:00Z',
+      deadline: '2027-01-31T12:16:00Z',
+      goal: 'delay 60s',
+      remaining: 1,
+    },
+  ],
   dataCheck: { voters: ['arc-reader-0'], required: ['arc-reader-0'] },
   leftovers: [{ id: 'arc-reader-5', cleanedAt: now }],
   decommissioned: ['arc-old-0'],

@@ -33,8 +33,8 @@ test.each<[LoginSymptom, object]>([
 test('a token that cannot be renewed is a finding', () => {
   const context = healthy().context();
   const assessed = assess({ ...context, facts: { ...context.facts, tokenExpiresAt: context.now.wall } });
-  const { scaling, guard } = plan(assessed, 'operator');
-  const { findings } = diagnose({ ...assessed, scaling, guard });
+  const { scaling, guard, waits } = plan(assessed, 'operator');
+  const { findings } = diagnose({ ...assessed, scaling, guard, waits });
   expect(findings).toMatchObject([{ cause: 'TokenExpiring', steps: [{ command: { kind: 'GrantAccess' } }] }]);
 });
 

@@ -137,7 +137,9 @@ describe('a pod that never starts', () => {
     const world = stuck();
     expect(next(world.after(599_000))).toBeUndefined();
     expect(next(world.after(2000))).toBe('remove arc-3');
-    expect(scaledText(world)).toMatch(/Removing learner arc-3, which did not start within 10 minutes\.$/);
+    expect(scaledText(world)).toMatch(
+      /Removing learner arc-3, which did not start within 10 minutes\. Scaling has made no progress/,
+    );
     removeLiveMember(world, 'arc-3');
     expect(scaledText(world)).toMatch(/Pod arc-3 must be recreated .* Deleting pod arc-3\.$/);
     applyStepDown(world);

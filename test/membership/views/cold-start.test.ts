@@ -74,12 +74,14 @@ describe.each([
     );
   });
 
-  test('is still starting for the next operator, and an hour later, without being Stalled', () => {
+  test('is starting for 30 minutes without being Stalled, and then down, whichever operator leads', () => {
     const world = down(given().spec({ replicas: 3 }), unscheduled);
     world.reconcile();
-    world.memory = newMemory(world.uid, world.monotonic, 0);
-    expect(ready(world.polledFor(3_600_000))).toBe(starting);
+    world.memory = newMemory(world.uid, world.after(1_790_000).monotonic, 0);
+    expect(ready(world.polledFor(9000))).toBe(starting);
     expect(condition(world, 'Stalled')).toBeUndefined();
+    expect(ready(world.polledFor(2000))).toBe(lost);
+    expect(ready(down(woken(world), unscheduled))).toBe(lost);
   });
 
   test('is starting if its first pod exits for lack of peers, and down once a second does', () => {
@@ -155,6 +157,15 @@ describe('a store is down', () => {
     expect(ready(down(world.set('arc', { createdAt: world.wall }), unscheduled))).toBe(lost);
   });
 
+  test('if it was down before it was scaled to 0, until it has been up again', () => {
+    const world = down(healthy(), unscheduled);
+    expect(ready(world)).toBe(lost);
+    down(world.scale('arc', 0), 'absent').reconcile();
+    expect(ready(down(woken(world), unscheduled))).toBe(lost);
+    up(world).leader('arc-0').reconcile();
+    expect(ready(down(woken(world), unscheduled))).toBe(starting);
+  });
+
   test('if it wakes with too few replicas for a quorum', () => {
     expect(ready(down(woken(healthy(), 1), unscheduled, ['arc-0']))).toBe(lost);
   });
@@ -162,6 +173,15 @@ describe('a store is down', () => {
   test.each([11, -11])('if its StatefulSet is %d minutes older than a new RaftCluster', (age) => {
     expect(ready(down(installed(age), unscheduled))).toBe(lost);
   });
+});
+
+test.each([
+  [20_000, starting],
+  [60_000, lost],
+])('a store that had one replica for %d ms on its way to 0 wakes as %s', (pause, expected) => {
+  const world = down(healthy().scale('arc', 1).leader(undefined), 'absent', ['arc-1', 'arc-2']);
+  expect(ready(world)).toBe(lost);
+  expect(ready(down(woken(world.after(pause)), unscheduled))).toBe(expected);
 });
 
 test('a store is new if its RaftCluster came before its StatefulSet', () => {

@@ -5,6 +5,7 @@ import { etcdScenarios } from './etcd/all.ts';
 import { natsScenarios } from './nats/all.ts';
 import type { Scenario } from './scenario.ts';
 import { vaultScenarios } from './vault/all.ts';
+import { waitScenarios } from './waits/all.ts';
 
 /** The scenarios of every store and guard. */
 export const catalog: readonly Scenario[] = [
@@ -14,4 +15,5 @@ export const catalog: readonly Scenario[] = [
   ...disruptionScenarios,
   ...natsScenarios,
   ...absenceScenarios,
+  ...waitScenarios,
 ];

@@ -17,5 +17,6 @@ export const repairCommands = {
   RaiseMemoryLimit: stored('Changes', named('statefulSet'), described),
   RecoverData: stored('MayLoseData', named('namespace'), described),
   RecreateAsParallel: stored('Changes', named('statefulSet'), described),
+  ReleaseLostPod: stored('Changes', named('pods'), described),
   UnsealPods: stored('Changes', named('namespace'), described),
 } as const;

@@ -3,6 +3,7 @@ import type { ConditionType } from '../../../api/conditions.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import { quorumHealth, readiness, scaleDownSafety } from './health.ts';
 import { membersSync } from './members-sync.ts';
+import { overduePod, overdueRemoval } from './overdue.ts';
 import { disksUnseen, memberStuck, reconciliation, removalBlocked, stall } from './progress.ts';
 import type { Reported, Results } from './results.ts';
 
@@ -31,16 +32,20 @@ export function draftConditions(results: Results): readonly (readonly [Condition
   return conditionTypes.flatMap((type) => (found[type] ? [[type, found[type]] as const] : []));
 }
 
-/** At most one of the two conditions. An unreachable size or an overdue rollout needs a user, but the cluster is still Ready. */
+/** At most one of the two conditions. An unreachable size or overdue work needs a user, but the cluster may still be Ready. */
 function progressOf(
   ongoing: Reported | undefined,
   results: Results,
 ): { readonly reconciling?: Reported; readonly stalled?: Reported | undefined } {
   const { guard } = results;
+  // Scaling and rollouts wait for such a pod too.
+  const pod = overduePod(results);
+  if (pod?.reason === 'PodTerminating') return { stalled: pod };
   if (ongoing?.reason === 'ScalingBlocked' || ongoing?.reason === 'ScalingOverruled') return { stalled: ongoing };
   // Whatever is ongoing may be waiting for that rollout.
-  if (ongoing) return guard.stalled ? { stalled: guard.stalled } : { reconciling: ongoing };
-  return { stalled: memberStuck(results) ?? disksUnseen(results.context) ?? guard.stalled };
+  const late = guard.stalled ?? pod ?? overdueRemoval(results);
+  if (ongoing) return late ? { stalled: late } : { reconciling: ongoing };
+  return { stalled: memberStuck(results) ?? disksUnseen(results.context) ?? late };
 }
 
 /** A member that waits for its pod to be deleted is part of the wait, and must not hide that scaling has stalled. */

@@ -1,4 +1,5 @@
 import { sentences, text } from '../../../api/advice/text.ts';
+import { waitKinds } from '../../../api/deadlines.ts';
 import type { StalledReason } from '../../../api/stalled-reasons.ts';
 import { labelOf } from '../../../api/text.ts';
 import type { Assessment } from '../../assess/assessment.ts';
@@ -37,7 +38,7 @@ export function removalBlocked({ context, assessments }: Results): Reported {
 }
 
 /** How long removals may keep failing before the operator reports `Stalled`. Milliseconds. */
-export const stallAfter = 600_000;
+export const stallAfter = waitKinds.Request.after;
 
 /** A problem that neither time nor a returning pod resolves. A user must change something. */
 export function stall(context: Context): Reported | undefined {
@@ -108,7 +109,7 @@ export function memberStuck({ assessments }: Results): Reported | undefined {
   return undefined;
 }
 
-function stalled(reason: StalledReason, message: Draft): Reported {
+export function stalled(reason: StalledReason, message: Draft): Reported {
   return { status: 'True', reason, message };
 }
 

@@ -1,3 +1,4 @@
+import type { Wait } from '../../../api/status-waits.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { ConditionReport } from '../../model/records.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
@@ -9,6 +10,7 @@ export interface Results extends ClusterAssessment {
   /** Undefined unless `spec.replicas` is set. */
   readonly scaling: ScalingPlan | undefined;
   readonly guard: GuardDiagnosis;
+  readonly waits: readonly Wait[];
 }
 
 /** What one condition reports. */

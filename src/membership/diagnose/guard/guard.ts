@@ -10,7 +10,6 @@ import { describeBudget } from './budget.ts';
 import { describeConflict } from './conflict.ts';
 import { describeRefusedWake, liftAdvice, siteOf } from './overrides.ts';
 import type { Unpolled } from './overrides.ts';
-import { describeOverdue } from './rollout.ts';
 
 /** What the disruption guard has to tell its users. */
 export interface GuardDiagnosis {
@@ -27,7 +26,7 @@ export function diagnoseGuard(outcome: GuardOutcome, context: Unpolled): GuardDi
   if (outcome.kind === 'unread') return unchanged(context);
   if (outcome.kind === 'maintained') {
     const condition = describeBudget(outcome);
-    return { condition, stalled: outcome.rollout && describeOverdue(outcome.rollout), findings: findingsIn(condition) };
+    return { condition, findings: findingsIn(condition) };
   }
   const condition = describeUnmaintained(outcome, context);
   const findings = findingsIn(condition);

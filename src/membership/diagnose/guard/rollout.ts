@@ -8,6 +8,8 @@ import type { ReadFailure } from '../../model/evidence.ts';
 import { symptom } from '../../model/explanation.ts';
 import type { SetFacts } from '../../model/observation.ts';
 import type { ConditionReport } from '../../model/records.ts';
+import { describeDeadline } from '../../model/wait.ts';
+import type { GuardReport } from '../../plan/disruption/guard-state.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { bypassedPods } from '../../plan/disruption/budget/bypass.ts';
 import { knownSets, runningPod, runningPods } from '../../plan/disruption/budget/guard-context.ts';
@@ -22,7 +24,7 @@ import { evictionChecks, nextStep } from '../../plan/disruption/rollout/next-ste
 import { leaderLast, recreatableFirst } from '../../plan/disruption/rollout/order.ts';
 import { describeFailure, failingSinceOf } from '../../plan/disruption/rollout/pod-health.ts';
 import type { RolloutContext } from '../../plan/disruption/rollout/pod-health.ts';
-import { heldSets, rolloutDeadline } from '../../plan/disruption/rollout/rollout.ts';
+import { heldSets } from '../../plan/disruption/rollout/rollout.ts';
 import type { RolloutPlan } from '../../plan/disruption/rollout/rollout.ts';
 import type { Draft } from '../advice/explain.ts';
 import { judgedStep } from '../pods/stop-verdict.ts';
@@ -51,11 +53,13 @@ function adviseAccess({ name }: SetFacts): Draft {
 }
 
 /** The `Stalled` condition of a rollout that has passed its deadline. */
-export function describeOverdue({ overdue }: RolloutPlan): ConditionReport | undefined {
-  if (!overdue) return undefined;
+export function describeOverdue({ outcome, status }: GuardReport): ConditionReport {
+  const step = outcome.kind === 'maintained' ? outcome.rollout?.next?.step : undefined;
+  const set = step?.set.name ?? status?.rollouts?.[0]?.statefulSet;
+  const next = step ? `, and is waiting to replace pod ${step.pod.name}` : '';
   const message =
-    `The rollout of StatefulSet ${overdue.set.name} has replaced no pod for ${rolloutDeadline / 60_000} minutes, and is ` +
-    `waiting to replace pod ${overdue.pod.name}. The DisruptionGuarded condition has the cause and the remedies.`;
+    `The rollout of StatefulSet ${set} has replaced no pod for ${describeDeadline('Rollout')}${next}. ` +
+    'The DisruptionGuarded condition has the cause and the remedies.';
   return { status: 'True', reason: 'RolloutWaiting', message };
 }
 

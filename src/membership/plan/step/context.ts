@@ -41,7 +41,7 @@ export function lastMember({ set, assessments }: ScalingContext): Assessment | u
 }
 
 /** The pods that the StatefulSets of the spec should have, and that are not live members. */
-export function podsNotLive({ context: { facts, settings }, assessments }: ScalingContext): readonly string[] {
+export function podsNotLive({ context: { facts, settings }, assessments }: ClusterAssessment): readonly string[] {
   const live = new Set(assessments.filter((member) => member.live).map(({ target }) => target.pod));
   return settings.statefulSets
     .flatMap((target) => knownSet(target, facts) ?? [])

@@ -39,16 +39,12 @@ export interface RolloutPlan extends Replacement {
   readonly wait?: Memory['rolloutWait'];
   /** The rollout has waited for long enough to offer an override. */
   readonly isStalled?: boolean;
-  /** The next step, if it has waited for so long that it needs a user. */
-  readonly overdue?: RolloutStep | undefined;
   /** When time alone may change the plan, in monotonic milliseconds. */
   readonly until?: number;
 }
 
 /** Longer than an election, and than a Ready pod takes to rejoin. Milliseconds. */
 const stalledAfter = 15_000;
-/** As `progressDeadlineSeconds` of a Deployment. Milliseconds. */
-export const rolloutDeadline = 600_000;
 /** An exempt pod's eviction that is still in admission is cancelled if its evidence ends. Milliseconds. */
 const recheckAfter = 500;
 
@@ -70,15 +66,13 @@ export function planRollout(guarded: GuardContext): RolloutPlan {
   const what = outdated.map(({ set, pod }) => `${pod.uid} ${set.revision}`).join();
   const since = memory.rolloutWait?.what === what ? memory.rolloutWait.since : now.monotonic;
   const isStalled = now.monotonic >= since + stalledAfter;
-  // The poll interval of the guard is short against the deadline, so that needs no timer.
-  const overdue = now.monotonic >= since + rolloutDeadline ? plan.next.step : undefined;
   const isInAdmission = plan.exemptPod !== undefined && memory.refusedEviction?.until === Infinity;
   const until = Math.min(
     plan.next.hold?.until ?? Infinity,
     isStalled ? Infinity : since + stalledAfter,
     isInAdmission ? now.monotonic + recheckAfter : Infinity,
   );
-  return { ...plan, wait: { what, since }, isStalled, overdue, until };
+  return { ...plan, wait: { what, since }, isStalled, until };
 }
 
 /** The StatefulSets whose rollouts are the guard's concern. */

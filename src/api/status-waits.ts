@@ -1,0 +1,28 @@
+import { z } from 'zod';
+
+import { waitKinds } from './deadlines.ts';
+import { limits } from './limits.ts';
+import { count, memberId, message, time } from './status-values.ts';
+
+const wait = z.object({
+  // Not an enum, so that an older reader accepts a new value.
+  kind: z
+    .string()
+    .min(1)
+    .max(64)
+    .meta({ description: `One of ${Object.keys(waitKinds).join(', ')}.` }),
+  member: memberId.optional().meta({ description: 'ID of the member, if the work concerns one.' }),
+  since: time.meta({ description: 'When the work was first observed.' }),
+  deadline: time.meta({ description: 'When the work is overdue, unless it makes progress.' }),
+  goal: message.optional().meta({ description: 'Identifies what was requested. A new goal gets a new deadline.' }),
+  remaining: count.optional().meta({
+    description: 'The least work that was seen to remain. A lower number counts as progress.',
+  }),
+});
+
+export const waits = z
+  .array(wait)
+  .max(2 * limits.members + Object.keys(waitKinds).length)
+  .meta({ description: 'Unfinished work and its deadlines (docs/reference/deadlines.md). No removal depends on it.' });
+
+export type Wait = z.output<typeof wait>;

@@ -1,0 +1,150 @@
+import { clipped } from '../../api/limits.ts';
+import type { Wait } from '../../api/status-waits.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import type { ClusterAssessment } from '../assess/assess.ts';
+import type { Assessment } from '../assess/assessment.ts';
+import { harmfulRequest } from '../assess/late-removal.ts';
+import { isPlannedDeletion } from '../checks/delay-checks.ts';
+import { podGone } from '../checks/kubernetes-checks.ts';
+import { hourlyLimit } from '../checks/pace-checks.ts';
+import { groupsToMove } from '../data/evacuation-checks.ts';
+import { isDesired } from '../model/observation.ts';
+import type { PodFacts } from '../model/observation.ts';
+import { continueWait, countsFrom, storedWait } from '../model/wait.ts';
+import type { Context } from '../state/context.ts';
+import type { Target } from '../state/target.ts';
+import { isStartPending } from '../views/cold-start.ts';
+import { isHibernating } from '../views/hibernation.ts';
+import { groupCountOf, holdingsOf } from '../views/replicas.ts';
+import { ordinalIn } from '../views/responses.ts';
+import { bypassedPods } from './disruption/budget/bypass.ts';
+import type { GuardReport } from './disruption/guard-state.ts';
+import type { ScalingPlan } from './scaling.ts';
+import { lastPodOf } from './step/context.ts';
+
+/** All unfinished work with its deadlines. Whether work exists follows from Kubernetes, so an outage does not hide it. */
+export function waitsAfter(cluster: ClusterAssessment, scaling: ScalingPlan | undefined, guard: GuardReport): Wait[] {
+  const { context, assessments } = cluster;
+  if (isHibernating(context.facts, context.settings)) return [];
+  if (isStartPending(context)) return [continueWait({ kind: 'Start' }, context)];
+  const ofMembers = assessments.flatMap((member) => {
+    const moving = evacuation(member.target, context);
+    return [departure(member, moving, context), moving].filter((wait) => wait !== undefined);
+  });
+  const others = [request(context), resize(scaling, ofMembers, cluster), rollout(guard, context)];
+  return [...ofMembers, ...others.filter((wait) => wait !== undefined)];
+}
+
+/** A member that is to leave waits for its pod to be deleted, and then for its removal. */
+function departure(assessment: Assessment, moving: Wait | undefined, context: Context): Wait | undefined {
+  const { facts, settings, memory } = context;
+  const { target, refusal } = assessment;
+  const { id: member } = target;
+  if (!mayLeave(assessment, context)) return undefined;
+  const stored = storedWait('PodDeletion', facts, member) ?? storedWait('Removal', facts, member);
+  if (!stored && refusal.verdict !== 'Waiting' && !memory.absenceTimers.has(target.absenceKey)) return undefined;
+  const pod = target.pod === undefined ? 'absent' : facts.pods.get(target.pod);
+  if (pod === undefined && stored) return stored;
+  if (!target.formerDisk && podGone(target, context)) {
+    const own = typeof pod === 'object' ? pod.graceEndsAt : undefined;
+    // With OrderedReady, a pod is deleted only after those above it.
+    const expectedUntil = (since: number) => (own === undefined ? gracePeriods(since, context) : [own]);
+    return continueWait({ kind: 'PodDeletion', member, expectedUntil }, context);
+  }
+  const expectedUntil = (since: number) => [
+    ...(isPlannedDeletion(target, context) ? [] : [since + settings.delay]),
+    ...endOfHourlyLimit(target, since, context),
+    ...(moving ? [countsFrom('Evacuation', moving)] : []),
+  ];
+  return continueWait({ kind: 'Removal', member, goal: `delay ${settings.delay / 1000}s`, expectedUntil }, context);
+}
+
+function mayLeave({ target, live }: Assessment, { facts }: Context): boolean {
+  if (isDesired(target.podOrdinal, facts)) return target.formerDisk !== undefined && !live;
+  return target.podOrdinal !== undefined || target.decommission === 'open';
+}
+
+/** Begins with the first request or move. Until then, the removal or the scaling step has the deadline. */
+function evacuation(target: Target, context: Context): Wait | undefined {
+  const { id: member } = target;
+  const { facts, memory, state } = context;
+  const stored = storedWait('Evacuation', facts, member);
+  if (!state.leader) return stored;
+  const tracked = memory.evacuations?.get(member);
+  if (!tracked) return undefined;
+  const holdings = holdingsOf(member, facts);
+  const isMoving = holdings.kind === 'known' && holdings.groups.length > groupsToMove(target, context).length;
+  if (!stored && !tracked.wasRequested && !isMoving) return undefined;
+  return continueWait({ kind: 'Evacuation', member, remaining: groupCountOf(member, facts) }, context);
+}
+
+/** A request that has expired without a verified result. Its member may no longer be listed. */
+function request(context: Context): Wait | undefined {
+  const { removalProgress: progress, facts } = context;
+  // A new operator process waits for the request to expire again.
+  const isOpen = progress.kind === 'inFlight' && (progress.overdue || storedWait('Request', facts) !== undefined);
+  return isOpen || harmfulRequest(context) ? continueWait({ kind: 'Request' }, context) : undefined;
+}
+
+function resize(
+  scaling: ScalingPlan | undefined,
+  ofMembers: readonly Wait[],
+  { context, assessments }: ClusterAssessment,
+): Wait | undefined {
+  const { facts, settings } = context;
+  const { size } = settings;
+  if (!size || !scaling || scaling.finding.status === 'True' || scaling.finding.reason === 'ScalingOverruled')
+    return undefined;
+  const work = { kind: 'Scaling', goal: `generation ${facts.cluster.generation}` } as const;
+  const set = facts.sets.get(size.set);
+  if (typeof set !== 'object') return continueWait(work, context);
+  const leaving = size.replicas < set.replicas && assessments.find(({ target }) => target.pod === lastPodOf(set));
+  const expectedUntil = (since: number) => [
+    ...gracePeriods(since, context),
+    ...(leaving ? endOfHourlyLimit(leaving.target, since, context) : []),
+    ...ofMembers.flatMap((wait) => progressOf(wait, context)),
+  ];
+  return continueWait({ ...work, remaining: Math.abs(size.replicas - set.replicas), expectedUntil }, context);
+}
+
+/** A learner that never starts is added and removed again and again, which is no progress. */
+function progressOf(wait: Wait, { raft }: Context): readonly number[] {
+  const { kind, member } = wait;
+  const hasRun = raft.configuration.some(({ id, neverRan }) => id === member && neverRan !== true);
+  return hasRun && (kind === 'Removal' || kind === 'Evacuation') ? [countsFrom(kind, wait)] : [];
+}
+
+/** A rollout that the guard holds. The others are the concern of Kubernetes. */
+function rollout({ status }: GuardReport, context: Context): Wait | undefined {
+  const { rollouts = [] } = status ?? {};
+  if (rollouts.length === 0 || bypassedPods(context).length > 0) return undefined;
+  const outdated = podsIn(context).filter((pod) =>
+    rollouts.some((each) => ordinalIn(each.statefulSet, pod.name) !== undefined && pod.revision !== each.revision),
+  );
+  const goal = clipped(rollouts.map(({ revision }) => revision).join());
+  const expectedUntil = (since: number) => gracePeriods(since, context);
+  return continueWait({ kind: 'Rollout', goal, remaining: outdated.length, expectedUntil }, context);
+}
+
+/** Only of pods that are older than the wait, so that a pod that is deleted again and again counts once. */
+function gracePeriods(since: number, context: Context): readonly number[] {
+  return podsIn(context).flatMap(({ graceEndsAt, createdAt = since }) =>
+    createdAt <= since ? (graceEndsAt ?? []) : [],
+  );
+}
+
+function podsIn({ facts }: Context): readonly PodFacts[] {
+  return [...facts.pods.values()].filter((pod) => pod !== 'absent');
+}
+
+/** Failed requests count against the limit too, and would postpone the deadline forever. */
+function endOfHourlyLimit(target: Target, since: number, context: Context): readonly number[] {
+  const { facts, now } = context;
+  const { removal, removals = [] } = facts.cluster.status;
+  const failed = removals.filter(
+    ({ member, result, startedAt }) =>
+      member === target.id && result === 'NotRemoved' && Number(parseTime(startedAt)) >= since,
+  );
+  const until = failed.length > 0 || removal ? undefined : hourlyLimit(target, context)?.until;
+  return until === undefined ? [] : [Math.round(now.wall + until - now.monotonic)];
+}

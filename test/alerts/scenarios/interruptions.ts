@@ -1,0 +1,146 @@
+import { ofCluster, reports, scenariosOf } from '../scenario.ts';
+import type { Scenario } from '../scenario.ts';
+
+type Labels = Scenario['labels'];
+type State = readonly (readonly [metric: string, value: number, labels?: Labels])[];
+
+const warning = (alert: string, labels: Labels = {}) =>
+  scenariosOf(`RaftCluster${alert}`, { ...ofCluster('warning'), ...labels });
+
+/** For 70 minutes, `state` lasts for one minute and `between` for the next 90 s. Each round has another operator pod. */
+function alternating(state: State, between: State): readonly string[] {
+  return Array.from({ length: 28 }, (_, round) => {
+    const from = (start: number, samples: number, series: State, pod: string) =>
+      series.map(([metric, value, labels]) =>
+        reports(metric, `${'_ '.repeat(round * 5 + start)}${value}x${samples - 1} stale`, labels, `${pod}-${round}`),
+      );
+    return [...from(0, 2, state, 'a'), ...from(2, 3, between, 'b')];
+  }).flat();
+}
+
+const outage = (reason: string, tolerance?: number): State => [
+  ['suspended', 0],
+  ['voters', 3],
+  ['ready', 0, { reason }],
+  ...(tolerance === undefined ? [] : [['fault_tolerance', tolerance] as const]),
+];
+const breaks: readonly (readonly [string, State])[] = [
+  ['failovers', []],
+  ['lost quorums', outage('QuorumLost', -1)],
+  ['elections', outage('NoLeader', 0)],
+  ['failed polls', outage('AdminUnreachable')],
+];
+const following: State = [
+  ['writes_refused', 0],
+  ['fault_tolerance', 1],
+  ['oldest_dead_voter_age_seconds', 0],
+];
+const healthy: State = [
+  ...following,
+  ['suspended', 0],
+  ['voters', 3],
+  ['dead_voters', 0],
+  ['members', 3, { reason: 'InRange' }],
+  ['node_fault_tolerance', 1],
+  ['ready', 1, { reason: 'Healthy' }],
+  ['disruption_guarded', 1, { reason: 'EvictionsAllowed' }],
+  ['disruption_blocked', 0, { operation: 'rollout' }],
+];
+
+const [stuck, conflict, rollout] = [
+  { reason: 'PodTerminating' },
+  { reason: 'BudgetConflict' },
+  { operation: 'rollout' },
+];
+const causes: readonly (readonly [alert: string, after: string, State, Labels?])[] = [
+  ['StateUnknown', '10m', outage('AdminUnreachable')],
+  [
+    'NoFaultTolerance',
+    '10m',
+    [
+      ['voters', 3],
+      ['fault_tolerance', 0],
+    ],
+  ],
+  ['SharedNode', '1h', [...following, ['node_fault_tolerance', 0]]],
+  ['VoterNotLive', '30m', [...following, ['dead_voters', 1]]],
+  ['ReplicasBehind', '10m', [...following, ['members_behind', 1]]],
+  ['MayHaveLostDisk', '3m', [...following, ['members', 1, { reason: 'MayHaveLostDisk' }]]],
+  ['MemberMissing', '10m', [...following, ['ready', 0, { reason: 'MemberMissing' }]]],
+  ['Stalled', '5m', [...following, ['stalled', 1, stuck]], stuck],
+  ['DisruptionBlocked', '10m', [['disruption_blocked', 1, rollout]], rollout],
+  ['GuardInactive', '15m', [['disruption_guarded', 0, conflict]], conflict],
+];
+
+const overdue: State = [
+  ['oldest_dead_voter_age_seconds', 2000],
+  ['removal_delay_seconds', 60],
+  ['wait_remaining_seconds', -1000, { kind: 'Removal' }],
+];
+const dead = warning('DeadVoterNotRemoved');
+const aging = [reports('oldest_dead_voter_age_seconds', '0+30x200'), reports('removal_delay_seconds', '60x200')];
+const blocked = warning('DisruptionBlocked', rollout);
+
+export const interruptionScenarios = [
+  ...causes.flatMap(([alert, after, state, labels]) => [
+    ...breaks.map(([name, between]) =>
+      warning(alert, labels)(`fires on time despite recurring ${name}`, {
+        series: alternating(state, between),
+        firesAt: [after],
+      }),
+    ),
+    warning(alert, labels)('is silent about a cause that keeps ending', {
+      series: alternating(state, healthy),
+      silentAt: [after, '65m'],
+    }),
+  ]),
+  ...breaks.map(([name, between]) =>
+    dead(`fires despite recurring ${name}`, {
+      series: alternating([...overdue, ['fault_tolerance', 0]], between.length > 0 ? [...overdue, ...between] : []),
+      firesAt: ['6m', '30m'],
+    }),
+  ),
+  dead('waits for the hourly limit or an evacuation, and for no other work', {
+    series: [
+      ...aging,
+      reports('fault_tolerance', '1x200'),
+      reports('wait_remaining_seconds', '4501-30x200', { kind: 'Removal' }),
+      reports('wait_remaining_seconds', '600x200', { kind: 'Scaling' }),
+    ],
+    silentAt: ['20m', '76m'],
+    firesAt: ['76m30s'],
+  }),
+  dead('is silent about failovers while the hourly limit holds the removal', {
+    series: alternating(
+      [...overdue.slice(0, 2), ['fault_tolerance', 0], ['wait_remaining_seconds', 1000, { kind: 'Removal' }]],
+      [],
+    ).filter((line) => !line.includes('"a-4"')),
+    silentAt: ['12m', '30m'],
+  }),
+  dead('leaves five minutes for the removal after a long outage', {
+    series: [...aging, reports('fault_tolerance', '-1x119 0x80')],
+    silentAt: ['30m', '65m'],
+    firesAt: ['66m'],
+  }),
+  blocked('is silent about a rollout that replaces a pod every eight minutes, until it stops', {
+    series: [
+      reports('disruption_blocked', '1x100', rollout),
+      reports('wait_remaining_seconds', '600-30x15 600-30x15 600-30x60', { kind: 'Rollout' }),
+      reports('wait_remaining_seconds', '900x100', { kind: 'Removal' }),
+    ],
+    silentAt: ['10m', '15m', '26m'],
+    firesAt: ['27m'],
+  }),
+  warning('RemovalUnconfirmed')('fires for a request whose member is no longer listed', {
+    series: alternating([['stalled', 1, { reason: 'RemovalUnconfirmed' }]], []),
+    firesAt: ['10m'],
+  }),
+  warning('RemovalUnconfirmed')('leaves other stalls to their own alert', {
+    series: [reports('stalled', '1x60', stuck)],
+    silentAt: ['10m'],
+  }),
+  scenariosOf('RaftClusterSuspended', ofCluster('info'))('fires on time despite a failover', {
+    series: [reports('suspended', '1x99 stale'), reports('suspended', '_x103 1x2800', {}, 'operator-b')],
+    firesAt: ['24h'],
+  }),
+];
