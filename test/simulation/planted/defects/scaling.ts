@@ -41,7 +41,7 @@ export const scalingDefects: readonly Defect[] = [
   {
     name: 'taken back: no progress deadline',
     why: 'scaling waits forever for a pod that cannot start, and nothing is Stalled',
-    edits: [{ file: 'src/membership/plan/scaling.ts', find: 'deadline = 600_000', replace: 'deadline = 600_000_000' }],
+    edits: [{ file: 'src/api/deadlines.ts', find: 'Scaling: { after: 10 *', replace: 'Scaling: { after: 10_000 *' }],
     likely: '47zf',
   },
   {
