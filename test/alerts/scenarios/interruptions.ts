@@ -100,12 +100,12 @@ export const interruptionScenarios = [
       firesAt: ['6m', '30m'],
     }),
   ),
-  dead('waits for the hourly limit or an evacuation, and for no other work', {
+  dead('waits for the hourly limit or an evacuation, even if other work is overdue', {
     series: [
       ...aging,
       reports('fault_tolerance', '1x200'),
       reports('wait_remaining_seconds', '4501-30x200', { kind: 'Removal' }),
-      reports('wait_remaining_seconds', '600x200', { kind: 'Scaling' }),
+      reports('wait_remaining_seconds', '-60x200', { kind: 'Scaling' }),
     ],
     silentAt: ['20m', '76m'],
     firesAt: ['76m30s'],
@@ -114,8 +114,16 @@ export const interruptionScenarios = [
     series: alternating(
       [...overdue.slice(0, 2), ['fault_tolerance', 0], ['wait_remaining_seconds', 1000, { kind: 'Removal' }]],
       [],
-    ).filter((line) => !line.includes('"a-4"')),
+    ).filter((line) => !line.includes('"a-4"')) /* One longer gap. */,
     silentAt: ['12m', '30m'],
+  }),
+  dead('fires on time if an outage and a failover come just before the deadline', {
+    series: [
+      reports('oldest_dead_voter_age_seconds', '0+30x33 stale'),
+      reports('removal_delay_seconds', '60x33 stale'),
+      reports('fault_tolerance', '0x16 -1x16 stale'),
+    ],
+    firesAt: ['17m30s'],
   }),
   dead('leaves five minutes for the removal after a long outage', {
     series: [...aging, reports('fault_tolerance', '-1x119 0x80')],

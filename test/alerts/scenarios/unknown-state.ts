@@ -68,7 +68,7 @@ export const unknownStateScenarios = [
       reports('suspended', '_x27 0x90', {}, 'operator-b'),
       reports('fault_tolerance', '_x37 1x90', {}, 'operator-b'),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 

@@ -74,7 +74,7 @@ export const voterScenarios = [
       ...counted({ voters: '3x24 stale', live: '2x24 stale', tolerance: '0x24 stale' }),
       ...counted({ voters: '_x27 3x60', live: '_x27 2x60', tolerance: '_x27 0x9 1x50' }, 'operator-b'),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 
@@ -152,7 +152,7 @@ export const voterScenarios = [
         'operator-b',
       ),
     ],
-    firesAt: ['32m', '33m', '34m', '38m'],
+    firesAt: ['32m', '33m', '34m', '38m', '42m'],
     silentAt: ['45m'],
   }),
 
@@ -181,7 +181,7 @@ export const voterScenarios = [
       reports('members', '_x27 1x9 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }, 'operator-b'),
       hasLeader(27),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 
@@ -214,7 +214,7 @@ export const voterScenarios = [
       reports('ready', '_x27 0x9 stale', { reason: 'MemberMissing' }, 'operator-b'),
       hasLeader(27),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 
