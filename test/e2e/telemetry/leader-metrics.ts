@@ -56,6 +56,7 @@ export function leaderMetrics(onScrape: (text: string) => void) {
         expect(Object.keys(series).filter((name) => name.includes(token) || /arc-\d/.test(name))).toEqual([]);
         expect(withoutSeries(text)).toEqual([
           'raftcluster_zone_fault_tolerance',
+          'raftcluster_wait_remaining_seconds',
           'raftcluster_removal_blocked',
           'raftcluster_stalled',
           'raftcluster_members_behind',

@@ -57,6 +57,8 @@ const removable = ['identity', 'leaderAccepts', 'backoff'] as const;
 function withOverdueLearner(): Cluster {
   const world = addLearner(addingMembers(5, 5), 'arc-4');
   world.reconcile();
+  // The deadline of scaling would report every outcome as blocked.
+  world.status = { ...world.status, waits: [] };
   return world.after(601_000);
 }
 
