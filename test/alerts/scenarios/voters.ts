@@ -1,4 +1,4 @@
-import { ofCluster, reports, scenariosOf } from '../scenario.ts';
+import { hasLeader, ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const intolerant = scenariosOf('RaftClusterNoFaultTolerance', ofCluster('warning'));
 const shared = scenariosOf('RaftClusterSharedNode', ofCluster('warning'));
@@ -74,7 +74,7 @@ export const voterScenarios = [
       ...counted({ voters: '3x24 stale', live: '2x24 stale', tolerance: '0x24 stale' }),
       ...counted({ voters: '_x27 3x60', live: '_x27 2x60', tolerance: '_x27 0x9 1x50' }, 'operator-b'),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 
@@ -152,7 +152,7 @@ export const voterScenarios = [
         'operator-b',
       ),
     ],
-    firesAt: ['32m', '33m', '34m', '38m'],
+    firesAt: ['32m', '33m', '34m', '38m', '42m'],
     silentAt: ['45m'],
   }),
 
@@ -172,15 +172,16 @@ export const voterScenarios = [
     silentAt: ['3m', '25m'],
   }),
   lostDisk('is silent about a pod that starts after all', {
-    series: [reports('members', '1x4 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' })],
+    series: [reports('members', '1x4 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }), hasLeader(1)],
     silentAt: ['2m', '3m', '10m'],
   }),
   lostDisk('keeps firing through a failover', {
     series: [
       reports('members', '1x24 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }),
       reports('members', '_x27 1x9 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }, 'operator-b'),
+      hasLeader(27),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 
@@ -211,8 +212,9 @@ export const voterScenarios = [
     series: [
       reports('ready', '0x24 stale', { reason: 'MemberMissing' }),
       reports('ready', '_x27 0x9 stale', { reason: 'MemberMissing' }, 'operator-b'),
+      hasLeader(27),
     ],
-    firesAt: ['12m', '13m', '14m', '18m'],
+    firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
   }),
 
