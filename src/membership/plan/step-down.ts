@@ -112,18 +112,24 @@ export function limitOf(scaling: ScalingContext): Limit | undefined {
     assessments.find(({ target }) => target.pod === podName(set.name, set.start + index));
   let voters = context.raft.voters.length;
   for (let replicas = set.replicas; replicas > desired; replicas--) {
-    if (memberOf(replicas - 1)?.suffrage !== 'Voter') continue;
-    const cause = whyVoterStays(set.start + replicas - 1, voters--, scaling);
+    const member = memberOf(replicas - 1);
+    if (!member) continue;
+    const cause =
+      whyProtected(set.start + replicas - 1, scaling) ??
+      (member.suffrage === 'Voter' ? whyVoterStays(voters--, scaling) : undefined);
     // What stops the next step is reported by that step's checks.
     if (cause !== undefined) return replicas < set.replicas ? { replicas, cause } : undefined;
   }
   return undefined;
 }
 
-function whyVoterStays(ordinal: number, voters: number, scaling: ScalingContext): Explanation | undefined {
+function whyProtected(ordinal: number, { memberSet }: ScalingContext): Explanation | undefined {
+  if (!memberSet.protectedOrdinals.has(ordinal)) return undefined;
+  return `Ordinal ${ordinal} is protected (spec.members[].protectedOrdinals).`;
+}
+
+function whyVoterStays(voters: number, scaling: ScalingContext): Explanation | undefined {
   const { minVoters } = scaling.context.settings;
-  if (scaling.memberSet.protectedOrdinals.has(ordinal))
-    return `Ordinal ${ordinal} is protected (spec.members[].protectedOrdinals).`;
   if (voters <= minVoters) return `spec.removal.minVoters is ${minVoters}.`;
   return voters === 2 ? whyTwoVotersStay(scaling) : undefined;
 }

@@ -169,6 +169,10 @@ export const rows = {
     },
     /^none ScalingBlocked: .*is not running yet/,
   ],
+  learnerUnprotected: [
+    (world) => world.set('arc', { protectedOrdinals: [4] }),
+    /^none ScalingBlocked: .*learner is protected/,
+  ],
   startOverdue: [
     (world) => withMemory(world, { unstartedLearners: new Map() }),
     /^none ScalingWaits: .*is not running yet/,

@@ -151,7 +151,16 @@ export const tables: readonly TableCase[] = [
   {
     title: 'remove a learner',
     table: removeLearnerChecks,
-    names: ['lastPod', 'startOverdue', ...permission, 'leaderVerified', 'nothingInFlight', ...removable, 'hourlyLimit'],
+    names: [
+      'lastPod',
+      'startOverdue',
+      'learnerUnprotected',
+      ...permission,
+      'leaderVerified',
+      'nothingInFlight',
+      ...removable,
+      'hourlyLimit',
+    ],
     passing: withOverdueLearner,
     outcome: /^RemoveMember ScalingUp/,
     by: 0,

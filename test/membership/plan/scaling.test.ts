@@ -85,6 +85,15 @@ describe('scaling down', () => {
     expect(scaledText(scalingTo(1, 2))).toMatch(/^False ScalingBlocked: .* arc-1 is one of two voters/);
   });
 
+  test.each([
+    [4, /ScalingBlocked: .* arc-4 is protected/],
+    [3, /ScalingDown: .*will stop at 4 replicas\. Ordinal 3 is protected/],
+    [2, /ScalingDown: .*to 3 replicas\. Deleting pod arc-4/],
+  ])('scales non-voters down no further than protected ordinal %i', (ordinal, expected) => {
+    const world = scalingTo(3).set('arc', { protectedOrdinals: [ordinal] });
+    expect(scaledText(world.member('arc-3', 'Nonvoter').member('arc-4', 'Nonvoter'))).toMatch(expected);
+  });
+
   test('deletes no pod whose member may not be removed', () => {
     const protects = scalingTo(3).set('arc', { protectedOrdinals: [4] });
     expect(scaledText(protects)).toMatch(/ScalingBlocked: .* arc-4 is protected/);

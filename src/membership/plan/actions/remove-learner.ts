@@ -15,6 +15,7 @@ const startTimeout = 600_000;
 export const removeLearnerChecks = [
   ['lastPod', lastPod],
   ['startOverdue', startOverdue],
+  ['learnerUnprotected', learnerUnprotected],
   ...permissionChecks,
   ['leaderVerified', leaderVerified],
   ['nothingInFlight', nothingInFlight],
@@ -48,4 +49,11 @@ function startOverdue(step: MemberStep, { context }: ScalingContext): Refusal | 
   if (!earlier?.planned || earlier.suffrage !== 'Nonvoter') return refusal;
   const found = symptom({ kind: 'LearnerNeverStarts', pod: String(pod) });
   return blocked(sentences(refusal.message, 'Its pod already failed to start once.', found), until);
+}
+
+function learnerUnprotected(step: MemberStep, { set, memberSet }: ScalingContext): Refusal | undefined {
+  if (!memberSet.protectedOrdinals.has(set.start + set.replicas - 1)) return undefined;
+  const cause = 'The learner is protected (spec.members[].protectedOrdinals), so it is not replaced.';
+  const found = symptom({ kind: 'LearnerNeverStarts', pod: lastPodOf(set) });
+  return blocked(sentences(awaitingStart(step).message, cause, found));
 }

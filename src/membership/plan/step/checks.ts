@@ -184,8 +184,7 @@ function minVotersMet(_: Step, { context: { raft, settings } }: ScalingContext):
 
 function unprotected({ to }: Step, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
-  if (member?.suffrage !== 'Voter' || !scaling.memberSet.protectedOrdinals.has(scaling.set.start + to))
-    return undefined;
+  if (!member || !scaling.memberSet.protectedOrdinals.has(scaling.set.start + to)) return undefined;
   return blocked(`${labelOf(member.target)} is protected (spec.members[].protectedOrdinals).`);
 }
 
