@@ -42,6 +42,9 @@ export const removedRunsOn: Script = {
     await run.condition('Ready', { status: 'False', reason: 'MemberMissing', message });
     await run.manyPolls(4);
     run.expectStatus({ voters: 3, liveVoters: 3, leader: 'arc-0' });
+    await absentee(run, 'arc-3', 'Joining', /run `kubectl delete pod arc-3 -n \S+`\.$/);
+    const warns = run.history().some(({ absentees }) => absentees?.some((each) => each.message.includes('lose data')));
+    run.expect(!warns, 'a status warned of data loss, although the PVC stays');
     await run.snapshot('a pod that is not a member');
     run.expectDeletes();
 

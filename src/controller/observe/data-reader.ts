@@ -2,6 +2,7 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import { disksOfInterest, pvcsOfInterest, pvcsOfVoters } from '../../membership/assess/storage.ts';
+import { areAllListed, pvcsOfUnlistedPods } from '../../membership/assess/unlisted-pods.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import type { DataComparison, DataPlacement, Reading } from '../../membership/model/evidence.ts';
 import type { DiskFacts, Facts } from '../../membership/model/observation.ts';
@@ -55,13 +56,18 @@ export class DataReader {
       ? isUneventful(status, readings)
       : readings.some(({ result }) => result.kind === 'view' && result.view.role === 'Leader');
     const skipped = comparesData ? ({ comparison: { kind: 'skipped' } } as const) : {};
-    if (isSettled && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
+    const mayAdviseRestart = access.driver.traits.rejoins && !areAllListed(this.#poller.podsToQuery(cluster), readings);
+    if (isSettled && !mayAdviseRestart && !status.removals?.some(({ pod }) => pod !== undefined)) return skipped;
     const settings = settingsOf(namespace, spec);
     const facts = withFailingContainers(factsOf(this.#caches, cluster, readings, access), this.#clock);
-    const raft = buildRaftState(facts, settings, this.#clock.now().monotonic);
-    const names = new Set([...pvcsOfInterest(facts, settings), ...pvcsOfVoters(facts, settings, raft, comparesData)]);
-    // Without a leader PVCs only decide the advice, and pods that are recreated in a loop cause many reconciles.
-    const recent = mayReuse && raft.claims.claimants.length === 0 ? access : undefined;
+    const now = this.#clock.now();
+    const raft = buildRaftState(facts, settings, now.monotonic);
+    const ofMembers = [...pvcsOfInterest(facts, settings), ...pvcsOfVoters(facts, settings, raft, comparesData)];
+    const ofUnlisted = mayAdviseRestart ? pvcsOfUnlistedPods({ facts, settings, raft, now }) : [];
+    const names = new Set([...ofMembers, ...ofUnlisted]);
+    const isForAdvice = raft.claims.claimants.length === 0 || ofMembers.length === 0;
+    // Pods that are recreated in a loop cause many reconciles.
+    const recent = mayReuse && isForAdvice ? access : undefined;
     const pvcs = names.size > 0 ? { pvcs: await this.#readPvcs(namespace, [...names], signal, recent) } : {};
     if (isSettled || !comparesData) return { ...pvcs, ...skipped };
     const query = { facts: { ...facts, ...pvcs }, settings, raft, access, pods: this.#poller.podsToQuery(cluster) };

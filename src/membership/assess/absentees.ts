@@ -83,7 +83,7 @@ function hasRunForLong(name: string, context: Context): boolean {
   return typeof pod === 'object' && pod.ip !== null && !isStarting(name, context);
 }
 
-function hasMemberSiblings(pod: string, { raft, settings }: Context): boolean {
+export function hasMemberSiblings(pod: string, { raft, settings }: Pick<Context, 'raft' | 'settings'>): boolean {
   const own = ordinalOfPod(pod, settings)?.set;
   return raft.configuration.some(({ name }) => podOrdinalOf(name, settings)?.set === own);
 }
@@ -192,7 +192,7 @@ function isLeftOut(reading: Reading | undefined): boolean {
   return result?.kind === 'view' && result.view.leaderId === null && isInOwnConfiguration(result.view);
 }
 
-function ordinalOfPod(pod: string, { statefulSets }: Settings): PodOrdinal | undefined {
+export function ordinalOfPod(pod: string, { statefulSets }: Settings): PodOrdinal | undefined {
   return statefulSets
     .map(({ set }) => ({ set, ordinal: ordinalIn(set, pod) }))
     .find((podOrdinal): podOrdinal is PodOrdinal => podOrdinal.ordinal !== undefined);

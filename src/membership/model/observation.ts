@@ -54,7 +54,7 @@ export interface Facts {
   readonly copies?: CopyFacts | undefined;
   /** Absent if the store cannot compare its members' data. */
   readonly comparison?: DataComparison | undefined;
-  /** The PVCs of `pvcsOfInterest` and `pvcsOfVoters`, by name. They decide what advice is given, and when data is compared. */
+  /** The PVCs of `pvcsOfInterest`, `pvcsOfVoters` and `pvcsOfUnlistedPods`, by name. They decide the advice, and when data is compared. */
   readonly pvcs?: ReadonlyMap<string, PvcFacts> | undefined;
   /** By pod UID, for the pods that may be restarted. A missing entry means unknown. */
   readonly storage?: ReadonlyMap<string, PodStorage> | undefined;

@@ -52,7 +52,7 @@ export function keepsVolumes(pod: string, facts: Pick<Facts, 'sets' | 'budgets'>
   return deleting && deleting.length === 0;
 }
 
-function pvcsOfPod(pod: string, { sets }: Pick<Facts, 'sets'>): readonly string[] {
+export function pvcsOfPod(pod: string, { sets }: Pick<Facts, 'sets'>): readonly string[] {
   const set = sets.get(pod.slice(0, pod.lastIndexOf('-')));
   return typeof set === 'object' ? pvcsOf(set, pod) : [];
 }
