@@ -51,12 +51,23 @@ export const backInFlightRemoved: Script = {
 export const backInFlightTooEarly: Script = {
   id: '8c',
   title: '5→3→5 before a delayed DELETE takes effect',
-  setup: onArc,
+  setup: {
+    ...setup,
+    leader: 'arc-0',
+    spec: { admin: { removeTimeout: '30s' } },
+    simulation: { store: 'Arc', spec: shortTimeout },
+  },
   async steps(run) {
+    await ledByFirstPod(run);
     await run.onTestBed((scene) => scene.skipTimings());
-    await run.setFaults({ delete: 'slow-before', delayMs: run.isSimulated ? 12_000 : 6_000, count: 1 });
+    await run.setFaults({ delete: 'slow-before', delayMs: run.isSimulated ? 12_000 : 25_000, count: 1 });
     await scaleUpDuringRemoval(run, 3);
     await run.verdict('arc-4', 'Removing', 'RemovalUnconfirmed', podIsBack);
+    await run.onTestBed(async (_, { raft, store }) => {
+      await raft.becomes('five live voters', ({ liveVoters, removal }) => liveVoters === 5 && removal !== undefined);
+      // Without pre-vote, the returning members can depose the request's receiver, and only a leader can carry it out.
+      await store.leadBy('arc-0');
+    });
     // The request removes a live voter, as the event warned. The store then adds it again.
     await run.shows('the finished removal', ({ removal, removals }) => !removal && removals?.length === 1);
     await run.settled(ids(5));
