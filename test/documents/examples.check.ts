@@ -29,6 +29,7 @@ const DELETION = 'docs/guides/deletion-guard.md';
 /** The namespace of the guides. */
 const STORE = 'store';
 const CHART = 'chart';
+const WRITERS = 'writers';
 const token = 'a-token-of-at-least-thirty-two-characters';
 
 const executable = await OperatorExecutable.build();
@@ -41,7 +42,7 @@ try {
   await Promise.all([installPlugin(bed.run.folder('plugin')), installOperator(), bed.namespace(STORE)]);
   bed.agent.ungraceful(STORE);
   // The removal delay takes most of the time, so the others run meanwhile.
-  const results = await Promise.allSettled([onArc(), onEtcd(), onArcChart()]);
+  const results = await Promise.allSettled([onArc(), onEtcd(), onArcChart(), onFiveWriters()]);
   for (const result of results) if (result.status === 'rejected') throw result.reason;
   examples.assertAllTrue();
   console.log('every example prints what its page shows');
@@ -128,26 +129,43 @@ async function leadByFirstEtcd(): Promise<void> {
 
 /** The chart's defaults up to 26.09.1. No member may be removed while the StatefulSets are stopped. */
 async function onArcChart(): Promise<void> {
-  const secret = 'arc-enterprise-bootstrap-token';
-  const shape = { writers: 1, readers: 2, compactor: true, generation: 'A' } as const;
-  const release = arcChart({ namespace: CHART, name: 'arc-enterprise', tokenSecret: secret, ...shape });
-  await bed.namespace(CHART);
-  await bed.kube.apply([tokenSecret(CHART, secret, token), ...release]);
-  const input = blocksOf(ARC).find(({ section }) => section === 'Example')?.text ?? '';
-  const applied = await bed.kubectl(['apply', '-n', CHART, '-f', '-'], { input });
-  assert.equal(applied.code, 0, applied.stderr);
-  const allVotersAreLive = () => kubectl('wait raft/arc --for=jsonpath={.status.liveVoters}=3 --timeout=120s', CHART);
-  await allVotersAreLive();
-  await kubectl('patch raft/arc --type=merge -p {"spec":{"removal":{"mode":"Automatic","delay":"10s"}}}', CHART);
-
-  const user = new Reader(bed, executable.path, CHART);
+  const user = await installArcChart(CHART, { writers: 1, readers: 2, compactor: true, generation: 'A' }, 3);
   user.write('token.txt', `${token}\n`);
-  await user.follow(ARC);
-  await allVotersAreLive();
+  const sections = new Set(blocksOf(ARC).map(({ section }) => section));
+  sections.delete('Scaling down');
+  for (const section of sections) await user.follow(ARC, section);
+  await votersAreLive(CHART, 3);
   assert.deepEqual(
     bed.requestLog(CHART).filter(({ method }) => method === 'DELETE'),
     [],
   );
+}
+
+/** The commands must not return while a dead voter remains, because Helm then restarts the others. */
+async function onFiveWriters(): Promise<void> {
+  const user = await installArcChart(WRITERS, { writers: 5, readers: 1, compactor: true, generation: 'B' }, 5);
+  bed.agent.ungraceful(WRITERS);
+  await user.follow(ARC, 'Scaling down');
+  assert.equal(await kubectl('get raft/arc -o jsonpath={.status.removals[*].result}', WRITERS), 'Removed Removed');
+}
+
+type Shape = Pick<Parameters<typeof arcChart>[0], 'writers' | 'readers' | 'compactor' | 'generation'>;
+
+async function installArcChart(namespace: string, shape: Shape, voters: number): Promise<Reader> {
+  const secret = 'arc-enterprise-bootstrap-token';
+  const release = arcChart({ namespace, name: 'arc-enterprise', tokenSecret: secret, ...shape });
+  await bed.namespace(namespace);
+  await bed.kube.apply([tokenSecret(namespace, secret, token), ...release]);
+  const input = blocksOf(ARC).find(({ section }) => section === 'Example')?.text ?? '';
+  const applied = await bed.kubectl(['apply', '-n', namespace, '-f', '-'], { input });
+  assert.equal(applied.code, 0, applied.stderr);
+  await votersAreLive(namespace, voters);
+  await kubectl('patch raft/arc --type=merge -p {"spec":{"removal":{"mode":"Automatic","delay":"10s"}}}', namespace);
+  return new Reader(bed, executable.path, namespace);
+}
+
+async function votersAreLive(namespace: string, voters: number): Promise<void> {
+  await kubectl(`wait raft/arc --for=jsonpath={.status.liveVoters}=${voters} --timeout=120s`, namespace);
 }
 
 async function kubectl(request: string, namespace = STORE): Promise<string> {
