@@ -210,8 +210,17 @@ export const dataCheck = z
       description:
         'Those that must be compared even while they are down, because they may hold data that the others lack.',
     }),
+    omitted: z
+      .object({
+        names: z.array(memberId).max(limits.members).meta({ description: 'Their member names.' }),
+        otherHistory: z.boolean().optional().meta({
+          description: "True if the sole voter has led a term that cannot follow the previous leader's.",
+        }),
+      })
+      .optional()
+      .meta({ description: 'The last known voters that a sole voter did not list. Kept until a leader is verified.' }),
   })
   .meta({
     description:
-      'etcd only. Present after a sign that members may hold different data, such as lost quorum, until their hashes match.',
+      'Present after a sign that members may hold different data, such as lost quorum. Only etcd voters are compared, until their hashes match.',
   });

@@ -48,13 +48,6 @@ export const simulatedSeeds: readonly KnownFailure[] = [
       'The user restarts the only etcd voter with an empty data directory, and the operator takes the new cluster for ' +
       'the store. It later evicts an empty stray pod beside that cluster. Neither pod runs a member of the original one.',
   },
-  {
-    seed: -840_334,
-    failure: /^S23: MembersInSync is True, although the pod of arc-1 is scaled away/,
-    reason:
-      'The user scales three Arc voters to one, and restarts that pod as an empty cluster of its own. Arc has no ' +
-      'cluster ID, so this looks like a recovery on one node, and the status trusts it. The operator removes nothing.',
-  },
 ];
 
 interface KnownScenarioFailure extends KnownFailure {

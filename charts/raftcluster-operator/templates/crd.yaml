@@ -1554,8 +1554,8 @@ spec:
                               maxLength: 1024
                 dataCheck:
                   description:
-                    etcd only. Present after a sign that members may hold different data, such as lost quorum, until their
-                    hashes match.
+                    Present after a sign that members may hold different data, such as lost quorum. Only etcd voters are
+                    compared, until their hashes match.
                   type: object
                   required:
                     - voters
@@ -1576,6 +1576,23 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 256
+                    omitted:
+                      description: The last known voters that a sole voter did not list. Kept until a leader is verified.
+                      type: object
+                      required:
+                        - names
+                      properties:
+                        names:
+                          description: Their member names.
+                          type: array
+                          maxItems: 64
+                          items:
+                            type: string
+                            minLength: 1
+                            maxLength: 256
+                        otherHistory:
+                          description: True if the sole voter has led a term that cannot follow the previous leader's.
+                          type: boolean
                 coldStart:
                   description:
                     True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do

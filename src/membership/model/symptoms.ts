@@ -58,6 +58,8 @@ export type ProblemSymptom =
   | { readonly kind: 'TwoClusters' }
   | { readonly kind: 'DataDiffers' }
   | { readonly kind: 'VotersUncompared' }
+  /** The names of former voters that may hold data that the leader lacks. */
+  | { readonly kind: 'VotersOmitted'; readonly members: readonly string[] }
   | { readonly kind: 'StoreSlow' };
 
 /** Facts that hold a guarded rollout or a restart, and for which a user may have a remedy. */

@@ -13,6 +13,7 @@ import { isCredibleClaim, isInOwnConfiguration, newestTerm } from './leadership.
 import type { PodView } from './leadership.ts';
 import { leaderless, problem, whyUnknown } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
+import { strayLeader } from './omitted-voters.ts';
 import { quotation } from './quotation.ts';
 import { operatorShortOfCpu } from './short-of-cpu.ts';
 
@@ -73,8 +74,8 @@ export function clusterState(
   const data = dataProblem(facts, settings, raft);
   const learnerLeader = data ? undefined : committed && leader;
   if (data?.reason === 'SplitBrain') return withoutLeader(data, 'False');
-  // 5. It has the known history, or no pod remains that could hold that history.
-  const other = lostHistory(facts, settings, raft, leader);
+  // 5. It has the known history, or no pod or former voter remains that could hold that history.
+  const other = lostHistory(facts, settings, raft, leader) ?? strayLeader(facts, settings, raft, leader);
   if (other) return withoutLeader(other, 'Unknown', learnerLeader);
   // 6. After a sign of another history, the voters hold the same data.
   if (data) return withoutLeader(data, 'Unknown');

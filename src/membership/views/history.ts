@@ -9,10 +9,12 @@ import type { Facts } from '../model/observation.ts';
 import type { MemberSet, Settings } from '../model/settings.ts';
 import { lastQuorumReason, outageStart } from '../model/stored-conditions.ts';
 import { startingReason } from './cold-start.ts';
+import { isOtherTerm } from './leadership.ts';
 import type { PodView } from './leadership.ts';
 import { lastKnownVoters } from './leaderless-voters.ts';
 import { problem } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
+import { omittedVoters } from './omitted-voters.ts';
 import type { RaftState } from './raft-state.ts';
 import { ordinalIn } from './responses.ts';
 import { volumeOf } from './volumes.ts';
@@ -138,8 +140,19 @@ export function isComparisonDue(facts: Facts, settings: Settings, raft: RaftStat
   return facts.cluster.status.term === undefined || voters.some((id) => raft.liveVoters.includes(id));
 }
 
-/** What the status keeps, so that neither a later problem nor a restart of the operator drops a comparison. */
+/** What the status keeps, so that neither a later problem nor a restart of the operator drops a check. */
 export function dataCheckAfter(
+  facts: Facts,
+  settings: Settings,
+  raft: RaftState,
+  found: Problem | undefined,
+): Pick<RaftClusterStatus, 'dataCheck'> {
+  const open = comparisonAfter(facts, settings, raft, found);
+  const omitted = found && omittedVoters(facts, raft);
+  return omitted ? { dataCheck: { voters: [], ...open.dataCheck, omitted } } : open;
+}
+
+function comparisonAfter(
   facts: Facts,
   settings: Settings,
   raft: RaftState,
@@ -179,7 +192,7 @@ function openCheck(facts: Facts, settings: Settings, raft: RaftState, found?: Pr
     (suspectReasons.has(lastQuorumReason(facts)) && dataCheck?.voters.length !== 0) ||
     (suspectReasons.has(found?.reason) && found?.isOfStoppedPods !== true) ||
     replaced.length > 0 ||
-    isOtherTerm(facts, raft);
+    isOtherTerm(facts.cluster.status, raft.leader);
   return {
     voters: voters.filter((id) => isSuspect || dataCheck?.voters.includes(id)),
     // A quorum on new volumes agrees with itself, whatever the others hold.
@@ -199,13 +212,6 @@ function replacedVolumes(facts: Facts, settings: Settings): readonly string[] {
     const moment = live && leader !== undefined ? Number(parseTime(since)) + clockSkew : outageStart(facts);
     return volumeOf({ id, name }, moment, facts, settings) === 'replaced' ? id : [];
   });
-}
-
-/** Terms only grow, and each has at most one leader. */
-function isOtherTerm({ cluster }: Facts, { leader }: RaftState): boolean {
-  const { term, leaderPodUid } = cluster.status;
-  if (!leader || term === undefined) return false;
-  return leader.view.term < BigInt(term) || (leader.view.term === BigInt(term) && leader.podUid !== leaderPodUid);
 }
 
 function uncompared(voters: readonly string[], comparison: DataComparison): string[] {

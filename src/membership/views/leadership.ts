@@ -1,3 +1,4 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { View } from '../model/evidence.ts';
 import type { LeaderRequest } from '../model/action.ts';
 
@@ -28,6 +29,12 @@ export function claimsAmong(views: readonly PodView[]): Claims {
 /** A claim is coherent if the node reports itself as the leader and is in its own configuration. */
 export function isCoherentClaim(view: View): boolean {
   return view.leaderId === view.memberId && isInOwnConfiguration(view);
+}
+
+/** Whether the leader cannot have succeeded the recorded one: terms only grow, and each has at most one leader. */
+export function isOtherTerm({ term, leaderPodUid }: RaftClusterStatus, leader: PodView | undefined): boolean {
+  if (!leader || term === undefined) return false;
+  return leader.view.term < BigInt(term) || (leader.view.term === BigInt(term) && leader.podUid !== leaderPodUid);
 }
 
 /** The term of its last log entry. If the store does not report that, the node's term, which is an upper bound. */

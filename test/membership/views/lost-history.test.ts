@@ -79,10 +79,11 @@ describe('a sole voter that leads a later term', () => {
     ['is gone', 'absent'],
     ['is Terminating', { terminating: true }],
     ['is stopped', { stopped: 'all' }],
-    ['was replaced', { uid: 'new' }],
-  ] as const)('is trusted once that pod %s', (_, facts) => {
+  ] as const)('is trusted once the pod of every former voter %s', (_, facts) => {
     const world = strayed().pod('arc-2', facts);
-    expect(world.reconcile().status.leader).toBe('arc-0');
+    expect(world.reconcile().status.leader).toBeUndefined();
+    expect(world.after(1000).reconcile().status.leader).toBeUndefined();
+    expect(world.pod('arc-1', facts).reconcile().status.leader).toBe('arc-0');
   });
 
   test('is trusted if its pod was the previous leader', () => {
@@ -90,5 +91,50 @@ describe('a sole voter that leads a later term', () => {
     world.reconcile();
     world.notMember('arc-1').notMember('arc-2').hangs('arc-1', 'arc-2').leader('arc-0').after(1000);
     expect(world.reconcile().status.leader).toBe('arc-0');
+  });
+});
+
+describe('a sole voter whose former peers are scaled away', () => {
+  function alone(term: bigint) {
+    const world = cluster().set('arc').voters(3).leader('arc-2');
+    world.reconcile();
+    world.set('arc', { replicas: 1, statusReplicas: 1 }).leader('arc-0');
+    for (const pod of ['arc-1', 'arc-2']) world.notMember(pod).pod(pod, 'absent');
+    world.responds('arc-0', { term, lastLogTerm: term }).after(1000).reconcile();
+    return world;
+  }
+  const readyOf = ({ status }: ReturnType<typeof alone>) => status.conditions?.find(({ type }) => type === 'Ready');
+
+  test('is healthy if it continues the terms, as after a scale-down or a recovery', () =>
+    expect(readyOf(alone(99n))?.reason).toBe('Healthy'));
+
+  test('is not trusted in an earlier term, nor after restarts have raised its term', () => {
+    const world = alone(2n);
+    expect(readyOf(world)?.message).toMatch(/former voters: arc-1, arc-2\..*Keep their PVCs.*spec\.decommission/);
+    world.responds('arc-0', { term: 99n, lastLogTerm: 99n }).after(1000).reconcile();
+    expect(readyOf(world)?.reason).toBe('ViewsDisagree');
+  });
+
+  test('is healthy once the user has decommissioned them all, as after a restore', () => {
+    const world = alone(2n);
+    world.spec({ decommission: ['arc-1'] }).reconcile();
+    expect(readyOf(world)?.reason).toBe('ViewsDisagree');
+    world.spec({ decommission: ['arc-1', 'arc-2'] }).reconcile();
+    expect(readyOf(world)?.reason).toBe('Healthy');
+    expect(world.status.dataCheck).toBeUndefined();
+  });
+
+  test('is not confirmed by entries that were used before', () => {
+    const decommission = ['arc-1', 'arc-2'];
+    const world = alone(2n).spec({ decommission });
+    world.status = { ...world.status, decommissioned: decommission };
+    world.reconcile();
+    expect(readyOf(world)?.message).toMatch(/delete the used entries/);
+  });
+
+  test('does not keep the real cluster from being trusted again, even without one of them', () => {
+    const world = alone(2n).set('arc', { replicas: 2, statusReplicas: 2 }).pod('arc-1').voters(2);
+    for (const pod of ['arc-0', 'arc-1']) world.responds(pod, { term: 99n, lastLogTerm: 99n });
+    expect(world.after(1000).reconcile().status).toMatchObject({ leader: 'arc-0', liveVoters: 2 });
   });
 });

@@ -2,7 +2,7 @@ import { diagnosed } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
 import type { Wording } from '../../../api/advice/step.ts';
-import { text } from '../../../api/advice/text.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import { namingAdvice } from '../../model/identity.ts';
 import type { ProblemSymptom } from '../../model/symptoms.ts';
@@ -35,6 +35,29 @@ export const problemAdvice: AdviceTable<ProblemSymptom> = {
   VotersUncompared: described('BringBackPods', {
     lead: `Keep their PVCs, and start them so that their data can be compared (${runbook})`,
   }),
+  VotersOmitted: (
+    { members },
+    {
+      context: {
+        settings: { namespace, decommission },
+      },
+    },
+  ) =>
+    sentences(
+      step(
+        { kind: 'BringBackPods', namespace },
+        { lead: `Keep their PVCs, and bring them back to find out which cluster has your data (${runbook})` },
+      ),
+      step(
+        { kind: 'EditSpec', namespace },
+        {
+          condition: 'If you recovered the store on this node',
+          lead: members.some((name) => decommission.includes(name))
+            ? 'delete the used entries of spec.decommission, and then list these voters there'
+            : 'list them in spec.decommission',
+        },
+      ),
+    ),
   StoreSlow: described('CheckLatency', {
     lead: 'Check the load on the store, the network latency, and whether the operator is CPU-throttled',
   }),

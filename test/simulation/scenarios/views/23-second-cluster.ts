@@ -82,10 +82,17 @@ export const laterTermWithoutLeaderPod = scenario(
   async (stage) => {
     await removalHangs(stage);
     for (const pod of real) stage.pods.freeze(pod);
-    // While that pod runs, a sole voter is not trusted at all. Without it, only the commit index shows the second cluster.
     stage.pods.hold('arc-2');
     stage.pods.deleteByForce('arc-2');
     await laterTermProvesNothing(stage);
+    await stage.condition('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message: /arc-1, arc-3/ });
+
+    // Once the user gives up the former voters, only the commit index shows the second cluster.
+    stage.users.decommission(cluster, [...real, 'arc-4']);
+    await stage.shows('arc-0 as the leader', ({ leader }) => leader === 'arc-0');
+    await stage.polls(6);
+    stage.expect(stage.status.removal?.member === 'arc-4', 'the removal is no longer in flight');
+    stage.expectRemovals();
   },
 );
 
