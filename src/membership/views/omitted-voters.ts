@@ -46,7 +46,8 @@ export function omittedVoters(facts: Facts, raft: RaftState): Omitted {
     stored?.names ??
     knownMembers(facts, [])
       .filter(({ name, suffrage }) => suffrage === 'Voter' && !isListed(name, raft))
-      .map(({ name }) => name);
+      .map(({ name }) => name)
+      .toSorted();
   if (names.length === 0) return undefined;
   return stored?.otherHistory === true || isOtherTerm(status, raft.leader) ? { names, otherHistory: true } : { names };
 }

@@ -112,7 +112,11 @@ export const fullStatus: Change = {
     },
   ],
   coldStart: true,
-  dataCheck: { voters: ['arc-reader-0'], required: ['arc-reader-0'] },
+  dataCheck: {
+    voters: ['arc-reader-0'],
+    required: ['arc-reader-0'],
+    omitted: { names: ['arc-1'], otherHistory: true },
+  },
   leftovers: [{ id: 'arc-reader-5', cleanedAt: now }],
   decommissioned: ['arc-old-0'],
   removal: {
