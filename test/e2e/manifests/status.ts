@@ -17,6 +17,7 @@ const memberStatus = {
   reason: 'RemovingVoter',
   since: now,
   removableAt: now,
+  silence: { seconds: 60, absence: '01234567', generations: [2, 1], reporterUid: 'uid', lastHeard: '89abcdef' },
   departure: 'arc-reader-3:0123456789abcdef',
   dead: true,
   outlivedPod: true,
@@ -122,7 +123,11 @@ export const fullStatus: Change = {
       remaining: 1,
     },
   ],
-  dataCheck: { voters: ['arc-reader-0'], required: ['arc-reader-0'] },
+  dataCheck: {
+    voters: ['arc-reader-0'],
+    required: ['arc-reader-0'],
+    omitted: { names: ['arc-1'], otherHistory: true },
+  },
   leftovers: [{ id: 'arc-reader-5', cleanedAt: now }],
   decommissioned: ['arc-old-0'],
   removal: {
