@@ -55,7 +55,7 @@ export function drawStreamFault(random: Seeded): Fault {
 }
 
 /** A weighted random choice. */
-function draw<T extends Fault>(from: readonly T[], random: Seeded): T {
+export function draw<T extends Pick<Fault, 'weight'>>(from: readonly T[], random: Seeded): T {
   let left = random.between(
     0,
     from.reduce((sum, { weight }) => sum + weight, 0),

@@ -1,8 +1,9 @@
 /**
- * `node test/simulation/search/random.ts [--seeds=5000] [--from=1] [--first] [--guard] [--nats]` runs seeds on all
- * cores. It prints how often each fault occurred, and a replay command for every violation. `--first` stops at the
+ * `node test/simulation/search/random.ts [--seeds=5000] [--from=1] [--first] [--guard] [--nats] [--lasting]` runs seeds
+ * on all cores. It prints how often each fault occurred, and a replay command for every violation. `--first` stops at the
  * first violation. `--from=today` uses up to 1,000 seeds derived from the date. `--guard` runs the negated seeds, which
- * enable the disruption guard. `--nats` uses the range of NATS seeds. The last line is `N passed, N failed`.
+ * enable the disruption guard. `--nats` uses the range of NATS seeds, and `--lasting` that of faults which never stop.
+ * The last line is `N passed, N failed`.
  */
 import { parseArgs } from 'node:util';
 
@@ -15,6 +16,9 @@ import { hazards } from './classes/hazards.ts';
 import { overlaps } from './classes/overlaps.ts';
 import { bypassFault } from './classes/rollouts.ts';
 import { streamFaults } from './classes/streams.ts';
+import { jobs } from './lasting/jobs.ts';
+import { recurring } from './lasting/recurring.ts';
+import { firstLastingSeed } from './lasting/run-lasting.ts';
 import { runSeeds, type Report } from './pool.ts';
 import { replayCommand } from './replay-command.ts';
 import { firstNatsSeed } from './shape.ts';
@@ -27,12 +31,15 @@ const { values } = parseArgs({
     first: { type: 'boolean', default: false },
     guard: { type: 'boolean', default: false },
     nats: { type: 'boolean', default: false },
+    lasting: { type: 'boolean', default: false },
   },
 });
+if (values.lasting && (values.guard || values.nats)) throw new RangeError('--lasting draws its own stores and guards');
+const range = values.lasting ? firstLastingSeed : values.nats ? firstNatsSeed : 0;
 const day = 86_400_000;
 const today = Math.floor(Date.now() / day) * 1_000;
 const count = Number(values.seeds);
-const from = (values.from === 'today' ? today : Number(values.from)) + (values.nats ? firstNatsSeed : 0);
+const from = (values.from === 'today' ? today : Number(values.from)) + range;
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(from))
   throw new RangeError('--seeds and --from must be integers');
 
@@ -65,8 +72,7 @@ console.log('\nwhat happened:');
 for (const [what, times] of counts.all) console.log(`  ${String(times).padStart(8)}  ${what}`);
 console.log('how the seeds ended:');
 for (const [end, times] of ends.all) console.log(`  ${String(times).padStart(8)}  ${end}`);
-const unguarded = [...faults, ...absences, ...overlaps];
-const never = (values.nats ? streamFaults : values.guard ? [...disruptions, ...hazards, bypassFault] : unguarded)
+const never = expectedFaults()
   .filter(({ name }) => counts.of(name) === 0)
   .map(({ name }) => name);
 if (never.length > 0) console.log(`never happened: ${never.join(', ')}`);
@@ -77,6 +83,12 @@ console.log(
 if (finished >= 500) failed += never.length;
 console.log(`\n${finished - failed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;
+
+function expectedFaults(): readonly { readonly name: string }[] {
+  if (values.lasting) return [...jobs, ...recurring];
+  if (values.nats) return streamFaults;
+  return values.guard ? [...disruptions, ...hazards, bypassFault] : [...faults, ...absences, ...overlaps];
+}
 
 function rate(): string {
   return (finished / ((performance.now() - startedAt) / 1000)).toFixed(1);

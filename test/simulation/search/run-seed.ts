@@ -10,7 +10,9 @@ import { heal } from './classes/store.ts';
 import { createStreams } from './classes/streams.ts';
 import { desiredSize } from './classes/users.ts';
 import { expectDesiredSize } from './desired-size.ts';
+import { firstLastingSeed, runLasting } from './lasting/run-lasting.ts';
 import { calm, expectRest } from './rest.ts';
+import { mostSteps, type Run } from './run.ts';
 import { shapeOf, withAbsence, withHazard } from './shape.ts';
 import type { Shape } from './shape.ts';
 import type { Stage, Fault } from './fault.ts';
@@ -20,20 +22,15 @@ import { followRemedies } from './user/follow-remedies.ts';
 import { endRecreationLoops } from './user/recreation-loop.ts';
 
 /** The result of one seed. */
-export interface Outcome {
+export interface Outcome extends Omit<Run, 'oracles'> {
   readonly seed: number;
   /** The trace hash, which is the same for equal runs on any machine. */
   readonly hash: string;
   readonly violations: readonly Violation[];
-  /** `settled`, or why liveness could not be expected. */
-  readonly end: string;
   readonly counts: readonly (readonly [string, number])[];
   /** The number of events, and the virtual duration in milliseconds. */
   readonly steps: number;
   readonly lasted: number;
-  readonly world: World;
-  /** The numbers of the faults that were injected. */
-  readonly happened: ReadonlySet<number>;
 }
 
 export interface SeedOptions {
@@ -55,16 +52,22 @@ const beyondRepair: ReadonlySet<string> = new Set([
 
 /** The first action happens within this many milliseconds. */
 const soon = 3_000;
-/** Ten times what the longest runs take. */
-const mostSteps = 5_000_000;
 /** Milliseconds: the guard is usually active by then, and most of the run is still to come. */
 const hazardStart = [5_000, 25_000] as const;
 
-/**
- * Runs one seed: builds a cluster, injects faults at random times, and waits for it to settle. Stops at the first
- * violation.
- */
-export async function runSeed(seed: number, { only, hazards = true }: SeedOptions = {}): Promise<Outcome> {
+/** Runs one seed, and stops at the first violation. */
+export async function runSeed(seed: number, options: SeedOptions = {}): Promise<Outcome> {
+  const { oracles, ...run } = await (seed < firstLastingSeed
+    ? runPassing(seed, options)
+    : runLasting(seed, options.only));
+  const { operators, trace, timeline, counts } = run.world;
+  for (const operator of operators) operator.crash();
+  const { steps, now: lasted } = timeline;
+  return { ...run, seed, hash: trace.hash, violations: oracles.violations, counts: counts.all, steps, lasted };
+}
+
+/** Builds a cluster, injects faults at random times, ends them, and waits for it to settle. */
+async function runPassing(seed: number, { only, hazards = true }: SeedOptions): Promise<Run> {
   const { world, shape, random } = shapedWorld(seed, hazards);
   const oracles = new Oracles(world);
   const { timeline, trace } = world;
@@ -113,20 +116,7 @@ export async function runSeed(seed: number, { only, hazards = true }: SeedOption
     if (seed < 0) await followRemedies(world, oracles);
     if (isBroken()) end = 'violated';
   }
-  for (const operator of world.operators) operator.crash();
-  const { hash } = trace;
-  const { steps, now: lasted } = timeline;
-  return {
-    seed,
-    hash,
-    violations: oracles.violations,
-    end,
-    counts: world.counts.all,
-    steps,
-    lasted,
-    world,
-    happened,
-  };
+  return { world, oracles, end, happened };
 }
 
 function extraFaults({ hazard, world }: Shape, random: Seeded): readonly Fault[] {

@@ -18,6 +18,7 @@ export class SimulatedOperator {
   readonly process: SimulatedProcess;
   readonly elects: boolean;
   readonly #signal = new AbortController();
+  readonly #operator: Operator;
   #isOver = false;
 
   constructor(options: SimulatedOperatorOptions) {
@@ -27,7 +28,7 @@ export class SimulatedOperator {
     const createHttpClient = network.clientsOf(this.process);
     const { clock } = this.process;
     const connection = { server, authorize: async () => ({ headers: { authorization: `Bearer ${token}` } }) };
-    const operator = new Operator({
+    this.#operator = new Operator({
       client: new KubeClient(connection, createHttpClient, clock),
       createHttpClient,
       connectMessaging: messagingOver(createHttpClient),
@@ -43,7 +44,7 @@ export class SimulatedOperator {
       stopping: this.#signal.signal,
     });
     const run = async (): Promise<void> => {
-      await operator.run();
+      await this.#operator.run();
       this.#isOver = true;
       trace.log(name, 'has exited');
     };
@@ -58,6 +59,14 @@ export class SimulatedOperator {
 
   get isStopping(): boolean {
     return this.#signal.signal.aborted;
+  }
+
+  /** The first sample that a scrape would return for this gauge. */
+  gauge(name: string): number | undefined {
+    const read = this.#operator.samples()[name];
+    if (!read) throw new RangeError(`there is no gauge ${name}`);
+    const [sample] = read();
+    return sample?.value;
   }
 
   /** SIGTERM. */

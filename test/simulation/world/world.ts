@@ -157,6 +157,13 @@ export class World {
     return this.store.readable(this.raftCluster?.status ?? {});
   }
 
+  /** The running operator that holds the Lease. */
+  get leaseHolder(): SimulatedOperator | undefined {
+    const [lease] = this.kubernetes.objects.list('leases');
+    const { holderIdentity = '' } = (lease?.spec ?? {}) as { readonly holderIdentity?: string };
+    return this.operators.findLast(({ isOver, process }) => !isOver && holderIdentity.startsWith(`${process.name}_`));
+  }
+
   set(name: string): Key {
     return { namespace, name };
   }

@@ -57,9 +57,8 @@ export function delayIn({ options }: World): number {
 }
 
 function failOver(stage: Stage): void {
-  const [lease] = stage.world.kubernetes.objects.list('leases');
-  const { holderIdentity = '' } = (lease?.spec ?? {}) as { readonly holderIdentity?: string };
-  replace(stage, (process) => holderIdentity.startsWith(`${process}_`));
+  const { leaseHolder } = stage.world;
+  replace(stage, (process) => process === leaseHolder?.process.name);
 }
 
 /** Kills or stops the chosen operators, and starts as many new ones. */

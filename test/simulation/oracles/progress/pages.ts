@@ -1,0 +1,68 @@
+import type { World } from '../../world/world.ts';
+import { delayOf, type OpenWork, type Work } from './work.ts';
+
+const minute = 60_000;
+
+/** The documented deadlines, repeated here so that a change of the operator's table shows. */
+const deadlines: Readonly<Record<Work['kind'], number>> = {
+  removal: 15 * minute,
+  'pod deletion': 10 * minute,
+  scaling: 10 * minute,
+  rollout: 10 * minute,
+  start: 30 * minute,
+  outage: 0,
+};
+
+/** For a grace period, a poll, a break at either end, and the difference between two operators' clocks. */
+const slack = 3 * minute;
+
+/** Milliseconds since the status had to ask for a person. Negative before that. */
+export function overdueBy({ kind, since }: OpenWork, world: World): number {
+  return world.now - since - deadlines[kind] - (kind === 'removal' ? delayOf(world) : 0) - slack;
+}
+
+/** L6: overdue work is reported at every moment, because an interruption would reset the timer of its alert. */
+export function missingPage(open: readonly OpenWork[], world: World): string | undefined {
+  const overdue = open.filter((work) => overdueBy(work, world) > 0);
+  const down = overdue.find(({ kind }) => kind === 'start' || kind === 'outage');
+  if (down)
+    return showsOutage(world) ? undefined : `${describe(down, world)}, but Ready has the reason ${readyReason(world)}`;
+  const [first] = overdue;
+  return first && !stallOf(world) ? `${describe(first, world)}, but Stalled is not True` : undefined;
+}
+
+/** L6: no break resets the age on which `RaftClusterDeadVoterNotRemoved` fires. */
+export function resetAge(open: readonly OpenWork[], world: World): string | undefined {
+  const removal = open.find(({ kind, since }) => kind === 'removal' && world.now - since > slack);
+  const age = removal && world.leaseHolder?.gauge('raftcluster_oldest_dead_voter_age_seconds');
+  if (!removal || age === undefined || age * 1000 >= world.now - removal.since - slack) return undefined;
+  return `${describe(removal, world)}, but the age of the oldest dead voter is ${Math.round(age)} s`;
+}
+
+/** L7: a removal, a pod's deletion or a start asks for nobody before its deadline. */
+export function earlyPage(open: readonly OpenWork[], world: World): string | undefined {
+  const work = open.filter(({ kind }) => kind !== 'outage');
+  const [first] = work;
+  const isInTime = (each: OpenWork) =>
+    each.kind !== 'scaling' && each.kind !== 'rollout' && overdueBy(each, world) < -slack - minute;
+  if (!first || world.raftCluster?.spec.replicas !== undefined || !work.every(isInTime)) return undefined;
+  const reason = first.kind === 'start' && showsOutage(world) ? readyReason(world) : stallOf(world)?.reason;
+  return reason && `${describe(first, world)}, and the status already reports ${reason}`;
+}
+
+/** The reasons of the critical alert `RaftClusterQuorumLost`. */
+function showsOutage(world: World): boolean {
+  return ['QuorumLost', 'NoLeader'].includes(readyReason(world) ?? '');
+}
+
+function readyReason({ raftCluster }: World): string | undefined {
+  return raftCluster?.status?.conditions?.find(({ type }) => type === 'Ready')?.reason;
+}
+
+function stallOf({ raftCluster }: World) {
+  return raftCluster?.status?.conditions?.find(({ type, status }) => type === 'Stalled' && status === 'True');
+}
+
+function describe({ what, since }: OpenWork, { now }: World): string {
+  return `${what} for ${Math.round((now - since) / 1000)} s`;
+}

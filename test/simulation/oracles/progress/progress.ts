@@ -1,0 +1,50 @@
+import type { World } from '../../world/world.ts';
+import { Health } from './health.ts';
+import { earlyPage, missingPage, overdueBy, resetAge } from './pages.ts';
+import { lateRemoval } from './removals.ts';
+import { Backlog, delayOf, type OpenWork } from './work.ts';
+
+/** Milliseconds between two samples of the world. */
+const interval = 250;
+/** The `for` of `RaftClusterStalled`. Milliseconds. */
+const alertTime = 300_000;
+
+/** L5 to L7: while faults continue, dead members are removed, and every wait ends or asks for a person. */
+export class Progress {
+  readonly #world: World;
+  readonly #report: (rule: string, message: string) => void;
+  readonly #health: Health;
+  readonly #backlog: Backlog;
+  #open: readonly OpenWork[] = [];
+
+  constructor(world: World, report: (rule: string, message: string) => void) {
+    this.#world = world;
+    this.#report = report;
+    this.#health = new Health(world);
+    this.#backlog = new Backlog(world);
+    this.#sample();
+  }
+
+  /** Undefined while there is more to check. */
+  get end(): string | undefined {
+    if (this.#open.length === 0) return 'finished';
+    const paged = this.#open.find((work) => overdueBy(work, this.#world) > alertTime);
+    return paged && `asks for a person: ${paged.kind}`;
+  }
+
+  #sample(): void {
+    const world = this.#world;
+    this.#health.sample();
+    const open = this.#backlog.sample();
+    this.#open = open;
+    for (const work of open.filter(({ kind }) => kind === 'removal'))
+      this.#check('L5', lateRemoval(work, this.#health.since(work.since), delayOf(world)));
+    this.#check('L6', missingPage(open, world) ?? resetAge(open, world));
+    this.#check('L7', earlyPage(open, world));
+    world.timeline.after(interval, () => this.#sample());
+  }
+
+  #check(rule: string, violation: string | undefined): void {
+    if (violation !== undefined) this.#report(rule, violation);
+  }
+}

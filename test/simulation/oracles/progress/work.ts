@@ -1,0 +1,86 @@
+import { parseDuration } from '../../../../src/api/duration.ts';
+import type { SetObject } from '../../kubernetes/storage/objects-of.ts';
+import { namespace, type World } from '../../world/world.ts';
+
+/** Something unfinished in the world. Its description changes only with progress. */
+export interface Work {
+  readonly kind: 'removal' | 'pod deletion' | 'scaling' | 'rollout' | 'start' | 'outage';
+  readonly what: string;
+}
+
+export interface OpenWork extends Work {
+  readonly since: number;
+}
+
+/** What is unfinished, and since when, in a world with one StatefulSet. It reads nothing that the operator writes. */
+export class Backlog {
+  readonly #world: World;
+  #open: readonly OpenWork[] = [];
+  /** The store was up when it was scaled to 0, and has not been up since. */
+  #isCold = false;
+  #wasUp = false;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  sample(): readonly OpenWork[] {
+    this.#open = this.#unfinished().map(
+      (work) => this.#open.find(({ what }) => what === work.what) ?? { ...work, since: this.#world.now },
+    );
+    return this.#open;
+  }
+
+  #unfinished(): readonly Work[] {
+    const world = this.#world;
+    const [set] = world.kubernetes.objects.list('statefulsets', namespace);
+    if (!set || set.spec.replicas === 0) {
+      this.#isCold = this.#wasUp;
+      return [];
+    }
+    this.#wasUp = world.store.hasQuorum;
+    if (this.#wasUp) this.#isCold = false;
+    if (this.#isCold) return [{ kind: 'start', what: 'the store has not started' }];
+    const leaving = departures(world, set);
+    return [
+      ...(this.#wasUp ? [] : [{ kind: 'outage', what: 'the store has had no quorum' } as const]),
+      // A scaling step waits for these, under their deadlines.
+      ...(leaving.length > 0 ? leaving : scaling(world, set)),
+      ...rollout(world, set),
+    ];
+  }
+}
+
+/** `spec.removal.delay` in milliseconds. */
+export function delayOf({ raftCluster }: World): number {
+  return parseDuration(raftCluster?.spec.removal.delay ?? '60s');
+}
+
+function departures({ store, kubernetes, now }: World, { spec }: SetObject): readonly Work[] {
+  return store.committed.flatMap(({ id }): Work | [] => {
+    const pod = store.podOf(id);
+    const exists = kubernetes.objects.get('pods', namespace, pod) !== undefined;
+    if (Number(pod.split('-').at(-1)) >= spec.replicas)
+      return exists
+        ? { kind: 'pod deletion', what: `the undesired pod ${pod} has remained` }
+        : { kind: 'removal', what: `${id} has been a member without a pod` };
+    const disks = store.node(id) ? [] : store.disksOf(id);
+    const isLost = disks.length > 0 && !disks.some(({ volume }) => kubernetes.volumes.heldSince(volume, now));
+    return isLost ? { kind: 'removal', what: `${id} has been a member without a volume` } : [];
+  });
+}
+
+function scaling({ raftCluster, store }: World, { spec: { replicas } }: SetObject): readonly Work[] {
+  const goal = raftCluster?.spec.replicas;
+  if (goal === undefined || (goal === replicas && goal === store.committed.length)) return [];
+  return [{ kind: 'scaling', what: `scaling to ${goal} members has stayed at ${replicas} pods` }];
+}
+
+/** Without the disruption guard, a rollout is the concern of Kubernetes. */
+function rollout({ raftCluster, kubernetes }: World, { status: { updateRevision } }: SetObject): readonly Work[] {
+  if (raftCluster?.spec.disruptionGuard?.rollouts !== true) return [];
+  const { length } = kubernetes.objects
+    .list('pods', namespace)
+    .filter(({ metadata }) => metadata.labels?.['controller-revision-hash'] !== updateRevision);
+  return length === 0 ? [] : [{ kind: 'rollout', what: `${length} pods have waited for revision ${updateRevision}` }];
+}
