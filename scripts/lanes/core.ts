@@ -64,6 +64,15 @@ export const core: readonly Step[] = withSetup(coreBinaries, [
     ...script('simulation: 20 random seeds with NATS', 'test/simulation/search/random.ts', '--nats', '--seeds=20'),
     shown: seeds,
   },
+  {
+    ...script(
+      'simulation: 25 random seeds with lasting faults',
+      'test/simulation/search/random.ts',
+      '--lasting',
+      '--seeds=25',
+    ),
+    shown: seeds,
+  },
   endToEnd('end-to-end tests: core scenarios', 'e2e', { env, select: { titles: scenarios } }),
   ...admissionFiles.map((file) => endToEnd(`end-to-end tests: ${file}`, file, { env })),
   // The plugin tests that install the operator need MutatingAdmissionPolicy, which the oldest Kubernetes lacks.

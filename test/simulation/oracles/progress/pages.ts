@@ -39,19 +39,22 @@ export function resetAge(open: readonly OpenWork[], world: World): string | unde
   return `${describe(removal, world)}, but the age of the oldest dead voter is ${Math.round(age)} s`;
 }
 
-/** L7: a removal, a pod's deletion or a start asks for nobody before its deadline. */
-export function earlyPage(open: readonly OpenWork[], world: World): string | undefined {
+/**
+ * L7: a removal, a pod's deletion or a start asks for nobody before its deadline. The status has shown an outage for
+ * `shownDown` milliseconds, which pages after a minute.
+ */
+export function earlyPage(open: readonly OpenWork[], shownDown: number, world: World): string | undefined {
   const work = open.filter(({ kind }) => kind !== 'outage');
   const [first] = work;
   const isInTime = (each: OpenWork) =>
     each.kind !== 'scaling' && each.kind !== 'rollout' && overdueBy(each, world) < -slack - minute;
   if (!first || world.raftCluster?.spec.replicas !== undefined || !work.every(isInTime)) return undefined;
-  const reason = first.kind === 'start' && showsOutage(world) ? readyReason(world) : stallOf(world)?.reason;
+  const reason = first.kind === 'start' && shownDown >= minute ? readyReason(world) : stallOf(world)?.reason;
   return reason && `${describe(first, world)}, and the status already reports ${reason}`;
 }
 
 /** The reasons of the critical alert `RaftClusterQuorumLost`. */
-function showsOutage(world: World): boolean {
+export function showsOutage(world: World): boolean {
   return ['QuorumLost', 'NoLeader'].includes(readyReason(world) ?? '');
 }
 

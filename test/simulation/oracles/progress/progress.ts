@@ -1,6 +1,6 @@
 import type { World } from '../../world/world.ts';
 import { Health } from './health.ts';
-import { earlyPage, missingPage, overdueBy, resetAge } from './pages.ts';
+import { earlyPage, missingPage, overdueBy, resetAge, showsOutage } from './pages.ts';
 import { lateRemoval } from './removals.ts';
 import { Backlog, delayOf, type OpenWork } from './work.ts';
 
@@ -16,6 +16,8 @@ export class Progress {
   readonly #health: Health;
   readonly #backlog: Backlog;
   #open: readonly OpenWork[] = [];
+  /** The last time at which the status showed no outage. */
+  #shownUpAt = 0;
 
   constructor(world: World, report: (rule: string, message: string) => void) {
     this.#world = world;
@@ -40,7 +42,8 @@ export class Progress {
     for (const work of open.filter(({ kind }) => kind === 'removal'))
       this.#check('L5', lateRemoval(work, this.#health.since(work.since), delayOf(world)));
     this.#check('L6', missingPage(open, world) ?? resetAge(open, world));
-    this.#check('L7', earlyPage(open, world));
+    if (!showsOutage(world)) this.#shownUpAt = world.now;
+    this.#check('L7', earlyPage(open, world.now - this.#shownUpAt, world));
     world.timeline.after(interval, () => this.#sample());
   }
 

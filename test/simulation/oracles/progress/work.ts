@@ -59,12 +59,13 @@ export function delayOf({ raftCluster }: World): number {
 function departures({ store, kubernetes, now }: World, { spec }: SetObject): readonly Work[] {
   return store.committed.flatMap(({ id }): Work | [] => {
     const pod = store.podOf(id);
-    const exists = kubernetes.objects.get('pods', namespace, pod) !== undefined;
+    const object = kubernetes.objects.get('pods', namespace, pod);
     if (Number(pod.split('-').at(-1)) >= spec.replicas)
-      return exists
+      return object
         ? { kind: 'pod deletion', what: `the undesired pod ${pod} has remained` }
         : { kind: 'removal', what: `${id} has been a member without a pod` };
-    const disks = store.node(id) ? [] : store.disksOf(id);
+    // The loss of a volume shows only once the pod has started on another one.
+    const disks = store.node(id) || object?.status.phase !== 'Running' ? [] : store.disksOf(id);
     const isLost = disks.length > 0 && !disks.some(({ volume }) => kubernetes.volumes.heldSince(volume, now));
     return isLost ? { kind: 'removal', what: `${id} has been a member without a volume` } : [];
   });
