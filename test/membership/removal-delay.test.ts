@@ -63,7 +63,10 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       const message = expect.stringContaining('delay is paused until the store has a verified leader (NoLeader)');
       expect(rowOf(world)).toMatchObject({ verdict: 'Waiting', message });
       expect(rowOf(world)?.removableAt).toBeUndefined();
-      expect(rowOf(world.polledFor(60_000))).toMatchObject({ verdict: 'Blocked', message });
+      expect(rowOf(world.polledFor(60_000))).toMatchObject({
+        reason: 'NoLeader',
+        message: expect.stringContaining('delay is paused'),
+      });
       expect(inSeconds(timeUntilRemoved(world.leader('arc-1')))).toBe(30);
     });
 

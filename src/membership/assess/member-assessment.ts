@@ -1,7 +1,7 @@
 import { sentences, text } from '../../api/advice/text.ts';
 import type { Reason } from '../../api/reasons.ts';
 import { formatTime, parseTime } from '../../ports/wall-time.ts';
-import { describePause } from '../checks/delay-checks.ts';
+import { withPause } from '../checks/delay-checks.ts';
 import { isDead, removalChecks } from '../checks/removal-checks.ts';
 import { dataPolicyOf } from '../data/policies.ts';
 import { firstFailure, refuse } from '../model/check.ts';
@@ -72,15 +72,6 @@ function inFlight({ id, pod }: Target, context: Context): Refusal | undefined {
     return refuse('Removing', 'RemovingVoter', `Removal started at ${startedAt} and is being verified.`);
   const message = text`The removal request sent at ${startedAt} cannot be verified yet: ${whyUnverified(id, context)}`;
   return refuse('Removing', 'RemovalUnconfirmed', sentences(message, lateRemovalRisk(removalProgress.record, context)));
-}
-
-/** Adds that the removal delay is paused, if the member waits for it or for the store. A pause has no known end. */
-function withPause(refusal: Refusal, target: Target, context: Context): Refusal {
-  const { verdict, reason, message } = refusal;
-  const cause = context.state.problem?.reason ?? 'AdminUnreachable';
-  const pause = reason === 'Settling' || reason === cause ? describePause(target, context) : undefined;
-  if (pause === undefined) return refusal;
-  return refuse(verdict, reason, reason === 'Settling' ? sentences(message, pause) : sentences(pause, message));
 }
 
 /** Adds what the removal risks, while a user can still prevent it. */

@@ -71,16 +71,20 @@ function causeOf({ formerDisk }: Target): string {
   return formerDisk ? 'Volume was lost' : 'Pod was deleted';
 }
 
-/** Says why the member's removal delay is not running. Undefined if it runs or has ended, or the member has none. */
-export function describePause(target: Target, context: Context): string | undefined {
+/** Adds that the removal delay is paused, if the member waits for it or for the store. A pause has no known end. */
+export function withPause(refusal: Refusal, target: Target, context: Context): Refusal {
   const { memory, settings, state } = context;
-  if (!memory.absenceTimers.has(target.absenceKey)) return undefined;
+  const { verdict, reason, message } = refusal;
+  const isReported = state.leader !== undefined && state.leader.view.recordsError === undefined;
+  if (isReported || !memory.absenceTimers.has(target.absenceKey)) return refusal;
   const stored = (storedSilenceOf(target, context)?.seconds ?? 0) * 1000;
-  if ((silenceTimerOf(target, memory)?.observed ?? stored) >= settings.delay) return undefined;
-  if (state.leader?.view.recordsError !== undefined)
-    return 'The removal delay is paused until the leader reports which members it hears from.';
-  if (state.leader || memory.awake) return undefined;
-  return `The removal delay is paused until the store has a verified leader (${state.problem.reason}).`;
+  if ((silenceTimerOf(target, memory)?.observed ?? stored) >= settings.delay) return refusal;
+  const paused = (rest: string) => refuse(verdict, reason, sentences(message, `The removal delay is paused ${rest}.`));
+  if (reason === (state.problem?.reason ?? 'AdminUnreachable')) return paused('meanwhile');
+  if (reason !== 'Settling') return refusal;
+  if (state.leader) return paused('until the leader reports which members it hears from');
+  // A moment without a verified leader may turn out to be no break.
+  return memory.awake ? refusal : paused(`until the store has a verified leader (${state.problem.reason})`);
 }
 
 function describeWait(target: Target, delay: number, { memory, settings, raft }: Context): string {
