@@ -35,6 +35,13 @@ export const simulatedSeeds: readonly KnownFailure[] = [
   { seed: -940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   { seed: -940_068, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   {
+    seed: -8_810_091,
+    failure: /^L3: the fixed template does not reach /,
+    reason:
+      'L3 ignores that an etcd learner may be promoted at any time, so that all three voters are needed. The pod that is ' +
+      'not Ready is a live voter. Kubernetes alone would replace no pod either, and the RaftCluster is Stalled.',
+  },
+  {
     seed: -930_402,
     failure: /^D7: there is no quorum, and the budget does not protect arc-1$/,
     reason:

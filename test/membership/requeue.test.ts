@@ -20,7 +20,7 @@ function electedInShortDelay(): Cluster {
     .set('arc', { replicas: 5 })
     .voters(5)
     .spec({ removal: { delay: '10s' } });
-  return world.polledFor(1000).scale('arc', 3).polledFor(9000).after(1000).leader('arc-0');
+  return world.polledFor(10_000).scale('arc', 3).polledFor(9000).after(1000).leader('arc-0');
 }
 
 describe('the next reconcile', () => {

@@ -12,7 +12,7 @@ export const followerLags: Script = {
     await run.scale(3);
     // The leader reports the new configuration, but two of four voters are not a quorum, so nothing more is sent.
     const message =
-      /^arc-0 claims to be the leader, but only 2 of 4 voters .*\(quorum: 3\). Voters that disagree: arc-1\.$/;
+      /^arc-0 claims to be the leader, but only 2 of 4 voters .*\(quorum: 3\). Voters that disagree: arc-1\./;
     await run.condition('QuorumHealthy', { status: 'Unknown', reason: 'ViewsDisagree', message });
     await run.verdict('arc-3', 'Blocked', 'ViewsDisagree', message);
     await run.manyPolls();

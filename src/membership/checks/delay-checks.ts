@@ -55,11 +55,15 @@ export function delayElapsed(target: Target, context: Context): Refusal | undefi
   const { memory, settings, now } = context;
   const since = delayStartOf(target, memory);
   if (since === undefined) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
-  const delay = isPlannedDeletion(target, context) ? Math.min(settings.delay, plannedDelay) : settings.delay;
+  const isPlanned = isPlannedDeletion(target, context);
+  const delay = isPlanned ? Math.min(settings.delay, plannedDelay) : settings.delay;
   const end = since + delay;
-  const until = Math.max(end, (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence);
+  const afterBreak = (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence;
+  // The pod may have been gone before its timer began, unless the operator deleted it.
+  const afterWaking = memory.awake && !isPlanned ? memory.awake.since + freshSilence : -Infinity;
+  const until = Math.max(end, afterBreak, afterWaking);
   if (now.monotonic >= until) return undefined;
-  const message = until > end ? describeFreshSilence(target) : describeWait(target, delay, context);
+  const message = afterBreak > end ? describeFreshSilence(target) : describeWait(target, delay, context);
   return refuse('Waiting', 'Settling', message, until);
 }
 
@@ -75,16 +79,16 @@ function causeOf({ formerDisk }: Target): string {
 export function withPause(refusal: Refusal, target: Target, context: Context): Refusal {
   const { memory, settings, state } = context;
   const { verdict, reason, message } = refusal;
-  const isReported = state.leader !== undefined && state.leader.view.recordsError === undefined;
-  if (isReported || !memory.absenceTimers.has(target.absenceKey)) return refusal;
+  // A moment without a verified leader may turn out to be no break.
+  const isPaused = state.leader ? state.leader.view.recordsError !== undefined : !memory.awake;
+  if (!isPaused || !memory.absenceTimers.has(target.absenceKey)) return refusal;
   const stored = (storedSilenceOf(target, context)?.seconds ?? 0) * 1000;
   if ((silenceTimerOf(target, memory)?.observed ?? stored) >= settings.delay) return refusal;
   const paused = (rest: string) => refuse(verdict, reason, sentences(message, `The removal delay is paused ${rest}.`));
   if (reason === (state.problem?.reason ?? 'AdminUnreachable')) return paused('meanwhile');
   if (reason !== 'Settling') return refusal;
   if (state.leader) return paused('until the leader reports which members it hears from');
-  // A moment without a verified leader may turn out to be no break.
-  return memory.awake ? refusal : paused(`until the store has a verified leader (${state.problem.reason})`);
+  return paused(`until the store has a verified leader (${state.problem.reason})`);
 }
 
 function describeWait(target: Target, delay: number, { memory, settings, raft }: Context): string {

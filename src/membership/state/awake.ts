@@ -9,8 +9,6 @@ export const longestGap = 15_000;
 /** A period in which this process has seen the store work, in monotonic milliseconds. */
 export interface Awake {
   readonly since: number;
-  /** The time of the reconcile that found it awake. */
-  readonly foundAt: number;
   /** The first observation without a verified leader. Undefined while there is one. */
   readonly leaderlessSince?: number;
 }
@@ -30,9 +28,9 @@ export function awakeAfter({ facts, settings, state, now }: Inputs, before: Awak
   if (isHibernating(facts, settings)) return undefined;
   const known = now.monotonic - (before?.leaderlessSince ?? Infinity) > longestGap ? undefined : before;
   if (state.leader) {
-    if (!known) return { since: state.leader.respondedAt, foundAt: now.monotonic };
-    return known.leaderlessSince === undefined ? known : { since: known.since, foundAt: known.foundAt };
+    if (!known) return { since: state.leader.respondedAt };
+    return known.leaderlessSince === undefined ? known : { since: known.since };
   }
   if (!known || state.problem.reason === 'QuorumLost') return undefined;
-  return { ...known, leaderlessSince: known.leaderlessSince ?? now.monotonic };
+  return { since: known.since, leaderlessSince: known.leaderlessSince ?? now.monotonic };
 }

@@ -132,7 +132,7 @@ function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: P
   const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
   const isNew = before ? isMember && !before.isMember : !wasListed(id, facts);
-  const hasResumed = before ? followsBreak(report, before, poll, inputs.traits) : beginsLate(poll);
+  const hasResumed = before ? followsBreak(id, report, before, poll, inputs.traits) : beginsLate(subject, poll, inputs);
   const kept = isNew ? 0 : keptSilence(subject, before, { report, contact }, inputs);
   const start = isNew || hasResumed ? report.respondedAt - kept : (before?.since ?? absentSince);
   const since = Math.max(start, heardAt ?? -Infinity);
@@ -161,15 +161,19 @@ function keptSilence(
   return before?.observed ?? restoredSilence(subject, report, inputs);
 }
 
-/** Whether a break precedes this process's first report. An absence that the waking poll finds may be older than its timer. */
-function beginsLate({ leader, absentSince, awake }: Poll): boolean {
-  return !awake || awake.foundAt >= absentSince || leader.queriedAt - absentSince > longestGap;
+/** Whether a break lies between the start of the absence and this process's first report. */
+function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inputs: Inputs): boolean {
+  if (!awake || awake.since > absentSince || leader.queriedAt - absentSince > longestGap) return true;
+  // Only a poll shows a lost disk, so a new operator leader finds it after the store is awake.
+  return absentSince - awake.since <= longestGap && storedSilenceOf(subject, inputs) !== undefined;
 }
 
-function followsBreak(next: Report, before: SilenceTimer, { absentSince, awake }: Poll, traits: StoreTraits): boolean {
+function followsBreak(id: string, next: Report, before: SilenceTimer, poll: Poll, traits: StoreTraits): boolean {
+  const { leader, absentSince, awake } = poll;
   if (awake && awake.since > before.report.respondedAt) return true;
-  // The election that a scale-down itself causes is let pass.
-  if (next.queriedAt - absentSince <= longestGap && before.resumedAt === undefined) return false;
+  // The election that a scale-down itself causes is let pass. A member that never ran has caused none.
+  const hasRun = !leader.view.configuration.some((member) => member.id === id && member.neverRan === true);
+  if (hasRun && next.queriedAt - absentSince <= longestGap && before.resumedAt === undefined) return false;
   // No report shows what a former leader heard last.
   if (before.report.leadership !== next.leadership) return true;
   const last = before.report;

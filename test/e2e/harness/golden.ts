@@ -81,8 +81,9 @@ export function goldenFileOf(id: string): string {
 function renderSnapshot(id: string, { table, description: whole }: Output): string {
   // The findings are the messages as data, and have their own tests in test/membership/diagnose.
   // A cold start depends on whether the pods were Ready before the first reconcile, and has its own tests too.
-  // So have the stored silence and the deadlines, which change while a snapshot is taken.
+  // So have the pause of the delay, the stored silence and the deadlines, which change while a snapshot is taken.
   const description = whole
+    .replaceAll(' The removal delay is paused meanwhile.', '')
     .replaceAll(/^( +)(?:Silence|Waits):\n(?:\1 .*\n)*/gm, '')
     .replace(/^ {2}Findings:\n(?: {4}.*\n)*/m, '')
     .replace(/^ {2}Cold Start: +true\n/m, '');

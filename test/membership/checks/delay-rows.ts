@@ -105,7 +105,7 @@ export const delayRows: Cases<'notOutlived' | 'notHeard' | 'delayElapsed' | 'noH
         scaledDown()
           .spec({ removal: { delay: '10s' } })
           .scale('arc', 5)
-          .polledFor(1000)
+          .polledFor(10_000)
           .scale('arc', 3)
           .polledFor(9000)
           .after(1000)

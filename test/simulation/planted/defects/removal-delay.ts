@@ -25,8 +25,8 @@ export const removalDelayDefects: readonly Defect[] = [
     edits: [
       {
         file: silenceTimers,
-        find: 'before ? followsBreak(report, before, poll, inputs.traits)',
-        replace: 'before ? false',
+        find: 'followsBreak(id, report, before, poll, inputs.traits)',
+        replace: 'false',
       },
     ],
     likely: '65d',
