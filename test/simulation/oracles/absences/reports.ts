@@ -40,6 +40,8 @@ export class Reports {
   readonly #reports = new Map<string, Report[]>();
   /** The last response with records, by process. */
   readonly #baselines = new Map<string, Response>();
+  /** The last one to any process. The status passes it on to a successor. */
+  #latest: Response | undefined;
   readonly #watchers: ((process: string, report: Report) => void)[] = [];
 
   constructor(world: World) {
@@ -94,9 +96,12 @@ export class Reports {
     if (response === undefined) return;
     const { name } = exchange.process;
     const { at, sentAt, leader, reign, members, contacts } = response;
-    const signs = this.#signsIn(response, this.#baselines.get(name));
+    const signs = this.#signsIn(response, this.#baselines.get(name) ?? this.#latest);
     const report = { at, sentAt, deliveredAt: this.#world.now, leader, reign, members, signs };
-    if (contacts) this.#baselines.set(name, response);
+    if (contacts) {
+      this.#baselines.set(name, response);
+      this.#latest = response;
+    }
     const reports = this.#reports.get(name) ?? [];
     this.#reports.set(name, reports);
     reports.splice(reports.findLastIndex((earlier) => earlier.at <= at) + 1, 0, report);
