@@ -6,7 +6,7 @@ import { removalChecks } from '../../src/membership/checks/removal-checks.ts';
 import { removeLiveMemberChecks } from '../../src/membership/plan/actions/remove-live-member.ts';
 import { refusals } from '../membership/checks/rows.ts';
 import { removalChecks as dropped } from '../simulation/planted/defects/removal-checks.ts';
-import { absenceScenarios } from '../simulation/scenarios/absences/all.ts';
+import { timedScenarios } from '../simulation/scenarios/catalog.ts';
 import { scenarios } from '../simulation/scenarios/all.ts';
 import { disruptionScenarios } from '../simulation/scenarios/disruptions/all.ts';
 import { natsScenarios } from '../simulation/scenarios/nats/all.ts';
@@ -18,7 +18,7 @@ import {
   citedScenarios,
 } from './rule-page.ts';
 
-const simulated = new Set([...scenarios, ...absenceScenarios].map(({ number }) => number));
+const simulated = new Set([...scenarios, ...timedScenarios].map(({ number }) => number));
 
 test('docs/development/safety-rules.md has the checks of removal-checks.ts, in their order', () => {
   expect(checksOfPage().map(({ name }) => name)).toEqual(removalChecks.map(([name]) => name));
@@ -49,7 +49,7 @@ test('the checks that the rules name for the removal of a live member apply to i
 
 test('scenario-table.md lists the simulated scenarios in order', () => {
   const numbers = new Set(
-    [...scenarios, ...disruptionScenarios, ...natsScenarios, ...absenceScenarios].map(({ number }) =>
+    [...scenarios, ...disruptionScenarios, ...natsScenarios, ...timedScenarios].map(({ number }) =>
       String(Number.parseInt(number, 10)),
     ),
   );

@@ -85,6 +85,12 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       expect(inSeconds(timeUntilRemoved(world))).toBe(60);
     });
 
+    test('restarts if a follower names the member as its leader, without a time of contact', () => {
+      const world = justScaledDown().polledFor(30_000).leader(undefined);
+      world.responds('arc-1', { leaderId: world.id('arc-4'), leaderContact: null }).polledFor(4000);
+      expect(inSeconds(timeUntilRemoved(world.responds('arc-1', {}).leader('arc-1')))).toBe(60);
+    });
+
     test('of a decommissioned member continues through a rollout', () => {
       const world = justScaledDown()
         .spec({ decommission: ['arc-4'] })

@@ -58,7 +58,7 @@ function isListed(name: string, { configuration }: RaftState): boolean {
 }
 
 function isRunning(name: string, facts: Facts, settings: Settings, raft: RaftState): boolean {
-  const pod = facts.pods.get(podOfMember(name, settings) ?? '');
+  const pod = facts.pods.get(String(podOfMember(name, settings)));
   if (typeof pod !== 'object' || pod.terminating || pod.stopped !== undefined) return false;
   return whyNotRunning(pod.name, { facts, settings, raft }) === undefined;
 }

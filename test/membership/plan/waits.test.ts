@@ -118,6 +118,12 @@ describe('despite outages and failovers', () => {
     expect(reasonOf(troubled(scaledDown().spec({ removal: { mode: 'Observe' } }), 20))).toBeUndefined());
 });
 
+test('scaling is Stalled if its StatefulSet stays missing', () => {
+  const world = voters(5, 5).spec({ replicas: 4 }).event('arc', 'deleted');
+  expect(reasonOf(world)).toBeUndefined();
+  expect(reasonOf(world.after(10 * minute))).toBe('ScalingBlocked');
+});
+
 test('a wait changes the status only at its deadline, and ends when the pod is desired again', () => {
   const world = terminating(voters(4, 5), 'arc-4');
   const { status } = world.reconcile();

@@ -76,6 +76,11 @@ describe('contact', () => {
     };
     expect(contactIn(report([20_000, newer], last), last, 0)).toBeUndefined();
   });
+
+  test('a new leader that has heard the member since it was a follower shows a contact', () => {
+    const last = { ...report([10_000, stamp('1')]), podUid: 'another', leadership: 'another/6' };
+    expect(contactIn(report([20_000, stamp('2')], last), last, 0)).toEqual(possible);
+  });
 });
 
 describe('silence', () => {

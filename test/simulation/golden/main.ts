@@ -6,7 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { buildKstatus } from '../../testbed/build/kstatus.ts';
-import { absenceScenarios } from '../scenarios/absences/all.ts';
+import { timedScenarios } from '../scenarios/catalog.ts';
 import { scenarios } from '../scenarios/all.ts';
 import { natsScenarios } from '../scenarios/nats/all.ts';
 import { isSelected } from '../scenarios/scenario.ts';
@@ -19,7 +19,7 @@ import { renderMessages, renderReasons, renderWhole } from './render.ts';
 /** Scenarios whose messages are kept in order, with their member names. */
 const keptWhole = new Set(['1', '6', '8a', '21a', '23a', '26', '37', '47f', '48', '49', '60a', '61a']);
 
-const all = [...scenarios, ...natsScenarios, ...absenceScenarios];
+const all = [...scenarios, ...natsScenarios, ...timedScenarios];
 const selected = all.filter(isSelected);
 const isComplete = selected.length === all.length;
 const isUpdate = process.env['UPDATE_GOLDEN'] === '1';

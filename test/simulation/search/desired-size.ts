@@ -50,7 +50,9 @@ function shortfall(world: World): string | undefined {
     return `${state} and is Stalled, although every stream can move: ${stalled.message}`;
   if (stalled.message.includes('DisruptionGuarded') && rolloutRisksData(world)) return undefined;
   // A deadline turns every deadlock into Stalled. That counts only if a pod really needs the user.
-  const isTimedOut = stalled.reason === 'RolloutWaiting' || stalled.message.includes('no progress for');
+  const isTimedOut =
+    ['RolloutWaiting', 'PodPresent', 'PodTerminating', 'DeadVoterPending'].includes(stalled.reason) ||
+    stalled.message.includes('no progress for');
   if (isTimedOut && !needsUser(world, spec.scaling?.addMembers === true ? name : undefined))
     return `${state} and is Stalled, although nothing needs the user: ${stalled.message}`;
   return undefined;

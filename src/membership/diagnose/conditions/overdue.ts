@@ -17,8 +17,8 @@ export function overduePod(results: Results): Reported | undefined {
   const { facts, settings } = results.context;
   const { namespace } = settings;
   const pods = overdueMembers('PodDeletion', results)
-    .flatMap(({ target }) => facts.pods.get(target.pod ?? '') ?? [])
-    .filter((pod) => pod !== 'absent');
+    .map(({ target }) => facts.pods.get(String(target.pod)))
+    .filter((pod) => typeof pod === 'object');
   // The others may be waiting for a terminating one.
   const pod = pods.find(({ terminating }) => terminating) ?? pods.at(-1);
   if (!pod) return undefined;
