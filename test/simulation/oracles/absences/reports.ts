@@ -33,6 +33,9 @@ interface Response extends Omit<Report, 'signs' | 'deliveredAt'> {
 /** A store that dates contacts may report with this delay. Milliseconds. */
 const reportAge = 2_500;
 
+/** An operator dates a record by the first of the requests with which it reads a node. Milliseconds. */
+const readTime = 50;
+
 /** The responses of a leader with a quorum that have reached each operator process: all that it can know of the store. */
 export class Reports {
   readonly #world: World;
@@ -114,7 +117,7 @@ export class Reports {
       if (heardAt === undefined) continue;
       if (this.#world.store.records.areDated) signs.set(member, { heardAt, notBefore: heardAt - reportAge });
       else if (baseline?.listener === listener && heardAt > baseline.at)
-        signs.set(member, { heardAt, notBefore: baseline.at });
+        signs.set(member, { heardAt, notBefore: baseline.sentAt - readTime });
     }
     return signs;
   }
