@@ -86,7 +86,7 @@ simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a
 	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),5000) --from=$(or $(FROM),1)
 	@node test/simulation/search/random.ts --guard --seeds=200
 	@node test/simulation/search/random.ts --nats --seeds=200
-	@node test/simulation/search/random.ts --lasting --seeds=500
+	@node test/simulation/search/random.ts --lasting --seeds=800
 	@node test/simulation/crash/main.ts
 	@node test/simulation/guarded/main.ts
 

@@ -66,10 +66,10 @@ export const core: readonly Step[] = withSetup(coreBinaries, [
   },
   {
     ...script(
-      'simulation: 25 random seeds with lasting faults',
+      'simulation: 40 random seeds with lasting faults',
       'test/simulation/search/random.ts',
       '--lasting',
-      '--seeds=25',
+      '--seeds=40',
     ),
     shown: seeds,
   },

@@ -153,7 +153,7 @@ export const parts: readonly Part[] = [
     steps: [
       suite('disruption guard: random seeds', RANDOM, '--guard', '--from=31', '--seeds=200'),
       suite('known failing seeds', 'test/known-failures/main.ts'),
-      suite('lasting faults: random seeds', RANDOM, '--lasting', '--from=26', '--seeds=475'),
+      suite('lasting faults: random seeds', RANDOM, '--lasting', '--from=41', '--seeds=760'),
       suite('NATS with the disruption guard: random seeds', RANDOM, '--nats', '--guard', '--seeds=100'),
       suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
       suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
