@@ -20,7 +20,12 @@ test('a removal is predicted for the end of the removal delay', () => {
 });
 
 test('the prediction waits for the heartbeat check if the removal delay ends earlier', () => {
-  expect(predictionIn(justDeleted(scaledDown().spec({ removal: { delay: '10s' } })))).toEqual({
+  const world = scaledDown()
+    .spec({ removal: { delay: '10s' } })
+    .scale('arc', 5)
+    .polledFor(15_000)
+    .scale('arc', 3);
+  expect(predictionIn(justDeleted(world))).toEqual({
     id: 'arc-4',
     in: 9_995,
   });

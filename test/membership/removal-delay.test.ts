@@ -87,7 +87,7 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
 
     test('restarts if a follower names the member as its leader, without a time of contact', () => {
       const world = justScaledDown().polledFor(30_000).leader(undefined);
-      world.responds('arc-1', { leaderId: world.id('arc-4'), leaderContact: null }).polledFor(4000);
+      world.responds('arc-1', { leaderId: 'arc-4', leaderContact: null }).polledFor(4000);
       expect(inSeconds(timeUntilRemoved(world.responds('arc-1', {}).leader('arc-1')))).toBe(60);
     });
 

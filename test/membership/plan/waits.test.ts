@@ -119,7 +119,10 @@ describe('despite outages and failovers', () => {
 });
 
 test('scaling is Stalled if its StatefulSet stays missing', () => {
-  const world = voters(5, 5).spec({ replicas: 4 }).event('arc', 'deleted');
+  const world = voters(5, 5)
+    .set('readers')
+    .spec({ replicas: 4, scaling: { statefulSet: 'arc' } })
+    .event('arc', 'deleted');
   expect(reasonOf(world)).toBeUndefined();
   expect(reasonOf(world.after(10 * minute))).toBe('ScalingBlocked');
 });

@@ -12,7 +12,7 @@ export interface Recurring {
 
 export const crashLoop: Recurring = { name: 'recurring: a pod crashes', weight: 4, strike: crash };
 export const elections: Recurring = { name: 'recurring: election', weight: 2, strike: elect };
-export const rollouts: Recurring = { name: 'recurring: rollout', weight: 2, strike: rollOut };
+const rollouts: Recurring = { name: 'recurring: rollout', weight: 2, strike: rollOut };
 export const failovers: Recurring = { name: 'recurring: operator failover', weight: 3, strike: failOver };
 export const hangs: Recurring = { name: 'recurring: an admin API hangs', weight: 1, strike: hang };
 

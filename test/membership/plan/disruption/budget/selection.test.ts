@@ -86,6 +86,9 @@ test.each([
   const guard = guarded(voters);
   for (const pod of all.slice(0, voters)) guard.world.pod(pod, { uid: `${pod}-${suffix}` });
   guard.world.notMember('arc-1').leader('arc-0');
+  // As on a store without terms, where only the budget can notice.
+  const { term: _term, leaderPodUid: _uid, ...status } = guard.world.status;
+  guard.world.status = status;
   guard.settle();
   expect(guard.budget).toBe(`2 of ${pods}`);
 });

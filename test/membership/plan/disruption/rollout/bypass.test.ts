@@ -76,6 +76,16 @@ describe('a bypass', () => {
     expect(guard.released).toEqual(highestFirst);
   });
 
+  test('is needed once a rollout has stalled because budgets cannot be read', () => {
+    const { world } = rolling();
+    world.facts({ budgets: { kind: 'unavailable', message: 'Forbidden.' } }).reconcile();
+    const stalled = world
+      .after(600_000)
+      .reconcile()
+      .status.conditions?.find(({ type }) => type === 'Stalled');
+    expect(stalled?.message).toContain('The rollout of StatefulSet arc has replaced no pod for 10 minutes. ');
+  });
+
   test('does nothing with OnDelete', () =>
     expect(releasedAfter(rolling(), { ...requested, strategy: 'OnDelete' })).toEqual([]));
 
