@@ -1,11 +1,8 @@
-import { quorumOf } from '../../store/raft/configuration.ts';
 import { namespace, type World } from '../../world/world.ts';
 import { type Span, Spans } from './spans.ts';
 
-/** When the real cluster was awake, and when its leaders were in contact with each member. */
+/** When the real cluster hibernated, and when its leaders were in contact with each member. */
 export class StoreHistory {
-  /** No leader was in contact with a quorum. Includes every election. */
-  readonly leaderless = new Spans();
   /** Every StatefulSet was scaled to 0. */
   readonly hibernating = new Spans();
   readonly #world: World;
@@ -32,8 +29,7 @@ export class StoreHistory {
 
   #storeChanged(): void {
     const { store, now } = this.#world;
-    const { leader, committed, liveVoters, contacts } = store;
-    this.leaderless.set(liveVoters.length < quorumOf(committed), now);
+    const { leader, committed, contacts } = store;
     for (const { id } of committed) if (!this.#heard.has(id)) this.#heard.set(id, new Spans());
     const listener = leader?.runtime.isAwake === true ? leader : undefined;
     for (const [id, spans] of this.#heard)
