@@ -114,6 +114,7 @@ export class Controller {
 
   /** Called when leadership changes, and once the caches have synced. */
   enqueueAll(): void {
+    this.#options.memories.onLeadershipChange();
     this.#options.waker.restart();
     for (const cluster of this.#options.caches.clusters()) {
       this.#closeBudget(cluster);

@@ -11,7 +11,6 @@ import type { Moment, Observation } from '../membership/model/observation.ts';
 import { pollIntervalOf } from '../membership/model/settings.ts';
 import { closing, closingOnChange } from '../membership/plan/disruption/budget/closed-budget.ts';
 import type { Context } from '../membership/state/context.ts';
-import { onStandby } from '../membership/state/memory.ts';
 import type { Memory } from '../membership/state/memory.ts';
 import { fenceWindow } from '../membership/state/verify-removal.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -155,7 +154,7 @@ export class Reconciler {
   /** A standby maintains the absence timers. It does not poll the store, so a takeover resumes the delay from the status. */
   #reconcileOnStandby(cluster: CachedCluster): ReconcileResult {
     const context = this.#cachedContext(cluster);
-    if (context) this.#remember(cluster, { memory: onStandby(context.memory) });
+    if (context) this.#remember(cluster, context);
     return noRequeue;
   }
 

@@ -42,13 +42,6 @@ export const simulatedSeeds: readonly KnownFailure[] = [
       'not Ready is a live voter. Kubernetes alone would replace no pod either, and the RaftCluster is Stalled.',
   },
   {
-    seed: -930_402,
-    failure: /^D7: there is no quorum, and the budget does not protect arc-1$/,
-    reason:
-      'The user restarts every etcd pod as a stray, and then recreates the RaftCluster. The new one has never seen the ' +
-      'real members, so it guards the first stray that leads, and omits the missing pod of another. Both keep their PVCs.',
-  },
-  {
     seed: -841_350,
     failure: /^D6: \S+ evicts arc-1:/,
     reason:
@@ -68,7 +61,7 @@ export const scenarioSeeds: readonly KnownScenarioFailure[] = [
     scenario: '65l',
     store: 'Vault',
     seed: 1,
-    failure: /^S21: arc-4 is removed, although the leader heard it \S+ s ago, while operator-1 had no reports/,
+    failure: /^S21: arc-4 is removed, although operators have observed the store for less than the delay/,
     reason:
       'Vault reports no term, so a paused operator misses that leadership left and returned, and that the leader in ' +
       'between heard the member. The pod was gone for the whole delay, and the member had stopped when it was removed.',

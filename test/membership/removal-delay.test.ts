@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import { notOutlived } from '../../src/membership/checks/delay-checks.ts';
-import { newMemory, onStandby } from '../../src/membership/state/memory.ts';
+import { newMemory, afterFailover } from '../../src/membership/state/memory.ts';
 import { memberTargets } from '../../src/membership/state/target.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -167,19 +167,19 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
 
   describe('a new operator leader', () => {
     /** The status has 30 s of silence. */
-    const afterFailover = () => restartOperator(justScaledDown().polledFor(35_000)).after(600_000);
+    const takenOver = () => restartOperator(justScaledDown().polledFor(35_000)).after(600_000);
 
     test('continues from the stored silence, and does not count the time without an operator', () => {
-      expect(inSeconds(timeUntilRemoved(afterFailover()))).toBe(30);
+      expect(inSeconds(timeUntilRemoved(takenOver()))).toBe(30);
     });
 
     test('keeps the stored silence through an outage and another failover', () => {
-      const world = restartOperator(afterFailover().leader(undefined).polledFor(20_000));
+      const world = restartOperator(takenOver().leader(undefined).polledFor(20_000));
       expect(inSeconds(timeUntilRemoved(world.leader('arc-1')))).toBe(30);
     });
 
     test('continues after one change of the StatefulSet', () => {
-      expect(inSeconds(timeUntilRemoved(afterFailover().scale('arc', 3)))).toBe(30);
+      expect(inSeconds(timeUntilRemoved(takenOver().scale('arc', 3)))).toBe(30);
     });
 
     test.each<[string, (world: Cluster) => unknown]>([
@@ -188,14 +188,14 @@ describe.each(['comparison', 'quorumRead'] as const)('verified by %s', (proof) =
       ['the member was decommissioned meanwhile', (world) => world.spec({ decommission: ['arc-4'] })],
       ['the member leads', (world) => world.leader('arc-4').polledFor(1000).leader('arc-0')],
     ])('restarts the delay if %s', (_, change) => {
-      const world = afterFailover();
+      const world = takenOver();
       change(world);
       expect(inSeconds(timeUntilRemoved(world))).toBe(60);
     });
 
     test('prefers the status to what it observed before it was a standby', () => {
       const world = justScaledDown().polledFor(15_000);
-      const standby = onStandby(world.memory);
+      const standby = afterFailover(world.memory);
       world.polledFor(30_000).memory = standby;
       expect(inSeconds(timeUntilRemoved(world))).toBe(20);
     });

@@ -57,7 +57,9 @@ describe('the page of a RaftCluster', () => {
       for (const { id, verdict, reason, message } of status.members ?? []) {
         expect(text).toContain(` ${id} `);
         expect(text).toContain(verdict === reason ? ` ${reason} ` : `${verdict}: ${reason} `);
-        expect(text.replace('What to do: ', '')).toContain(message);
+        // An outage is shown once, for the whole cluster.
+        const shown = message.replace(' The removal delay is paused meanwhile.', '');
+        expect(text.replace('What to do: ', '')).toContain(shown);
       }
       for (const { type, status: is, reason } of status.conditions ?? []) {
         expect(text).toMatch(new RegExp(`${type}: ${is} for [0-9dhms ]+${reason} `));

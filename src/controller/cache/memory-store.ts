@@ -1,7 +1,7 @@
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
 import { afterPodEvent, afterSetEvent } from '../../membership/state/absence-timers.ts';
 import type { AbsenceTimers } from '../../membership/state/absence-timers.ts';
-import { newMemory } from '../../membership/state/memory.ts';
+import { afterFailover, newMemory } from '../../membership/state/memory.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { RemovalAttempt } from '../../membership/state/removal-progress.ts';
 import { fenceWindow } from '../../membership/state/verify-removal.ts';
@@ -95,6 +95,11 @@ export class MemoryStore {
   forget(namespace: string, name: string): void {
     const names = this.#byNamespace.get(namespace);
     if (names?.delete(name) && names.size === 0) this.#byNamespace.delete(namespace);
+  }
+
+  onLeadershipChange(): void {
+    for (const names of this.#byNamespace.values())
+      for (const [name, memory] of names) names.set(name, afterFailover(memory));
   }
 
   onSet(event: StoreEvent<CachedSet>): void {

@@ -69,7 +69,9 @@ export function absencesIn(
   for (const { set: name, ordinal } of ordinalsOfInterest(facts, settings, raft, before)) {
     const set = facts.sets.get(name);
     if (!isGone(set, ordinal, facts.pods) || acceptedSets.get(name)?.uid !== set.uid) continue;
-    absences.set(ordinalKey(name, ordinal), { pod: podName(name, ordinal), set: name, setUid: set.uid, ordinal });
+    const absence = { pod: podName(name, ordinal), set: name, setUid: set.uid, ordinal };
+    const isListed = facts.cluster.status.members?.some((row) => row.statefulSet === name && row.ordinal === ordinal);
+    absences.set(ordinalKey(name, ordinal), isListed === true ? absence : { ...absence, wasUnlisted: true });
   }
   for (const named of decommissioned(context)) {
     const target = targetOf({ ...named, kind: 'voter', address: '' }, facts, settings);

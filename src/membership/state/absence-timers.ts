@@ -20,6 +20,8 @@ export interface Absence {
   /** Undefined if the StatefulSet did not exist when the timer started. */
   readonly setUid: string | undefined;
   readonly ordinal: number | undefined;
+  /** The status listed no member for the pod when the timer started, so the pod may have been gone for longer. */
+  readonly wasUnlisted?: true;
 }
 
 /** Keyed by `ordinalKey`, by `idKey` for a decommissioned ID, or by `diskKey` for a lost disk. */
@@ -49,7 +51,7 @@ export function continueAbsenceTimers(
     [...absences].map(([key, found]) => {
       const known = before.get(key);
       const isSame = known !== undefined && known.setUid === found.setUid && known.pod === found.pod;
-      return [key, { ...found, since: isSame ? known.since : now }];
+      return [key, isSame ? known : { ...found, since: now }];
     }),
   );
 }

@@ -114,8 +114,8 @@ export function newMemory(uid: string, now: number, quiet: number): Memory {
   };
 }
 
-/** What a standby may keep. Another replica polls the store meanwhile, and the status has what it finds. */
-export function onStandby(memory: Memory): Memory {
+/** What outlasts a change of the operator's leader. Another replica may have polled, and the status has what it found. */
+export function afterFailover(memory: Memory): Memory {
   const timers = [...memory.silenceTimers].map(([id, timer]) => [id, { ...timer, observed: undefined }] as const);
   return { ...memory, silenceTimers: new Map(timers), awake: undefined, outlivedPods: undefined };
 }

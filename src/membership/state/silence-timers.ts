@@ -75,12 +75,14 @@ export function continueSilenceTimers(
   const isVerified = inputs.state.leader !== undefined;
   const continued = new Map(isVerified ? [] : timers.silenceTimers);
   for (const subject of subjects.filter(({ id }) => isVerified || leader.view.records.has(id))) {
-    const absentSince = timers.absenceTimers.get(subject.absenceKey)?.since;
+    const { since: absentSince, wasUnlisted = false } = timers.absenceTimers.get(subject.absenceKey) ?? {};
     if (absentSince === undefined) continue;
     const before = inheritedTimer(subject, absentSince, timers);
     // A response that was requested before the absence began says nothing about it.
     const timer =
-      leader.queriedAt < absentSince ? before : afterReport(subject, before, { leader, absentSince, awake }, inputs);
+      leader.queriedAt < absentSince
+        ? before
+        : afterReport(subject, before, { leader, absentSince, wasUnlisted, awake }, inputs);
     if (timer) continued.set(subject.id, timer);
   }
   return continued;
@@ -119,6 +121,7 @@ function inheritedTimer(subject: Subject, absentSince: number, timers: Timers): 
 interface Poll {
   readonly leader: PodView;
   readonly absentSince: number;
+  readonly wasUnlisted: boolean;
   readonly awake: Awake | undefined;
 }
 
@@ -132,7 +135,7 @@ function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: P
   const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
   const isNew = before ? isMember && !before.isMember : !wasListed(id, facts);
-  const hasResumed = before ? followsBreak(id, report, before, poll, inputs.traits) : beginsLate(subject, poll, inputs);
+  const hasResumed = before ? followsBreak(report, before, poll, inputs.traits) : beginsLate(subject, poll, inputs);
   const kept = isNew ? 0 : keptSilence(subject, before, { report, contact }, inputs);
   const start = isNew || hasResumed ? report.respondedAt - kept : (before?.since ?? absentSince);
   const since = Math.max(start, heardAt ?? -Infinity);
@@ -168,12 +171,11 @@ function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inpu
   return absentSince - awake.since <= longestGap && storedSilenceOf(subject, inputs) !== undefined;
 }
 
-function followsBreak(id: string, next: Report, before: SilenceTimer, poll: Poll, traits: StoreTraits): boolean {
-  const { leader, absentSince, awake } = poll;
+function followsBreak(next: Report, before: SilenceTimer, poll: Poll, traits: StoreTraits): boolean {
+  const { absentSince, awake, wasUnlisted } = poll;
   if (awake && awake.since > before.report.respondedAt) return true;
-  // The election that a scale-down itself causes is let pass. A member that never ran has caused none.
-  const hasRun = !leader.view.configuration.some((member) => member.id === id && member.neverRan === true);
-  if (hasRun && next.queriedAt - absentSince <= longestGap && before.resumedAt === undefined) return false;
+  // The election that a scale-down itself causes is let pass.
+  if (!wasUnlisted && next.queriedAt - absentSince <= longestGap && before.resumedAt === undefined) return false;
   // No report shows what a former leader heard last.
   if (before.report.leadership !== next.leadership) return true;
   const last = before.report;

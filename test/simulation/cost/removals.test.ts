@@ -32,8 +32,8 @@ test('one removal needs few requests', async () => {
     'store DELETE': 1,
     'api GET statefulsets': 1,
     'api GET pods': 1,
-    // The pod is terminating, the pod is gone, the removal starts, and the removal ends.
-    'api PUT raftclusters': 4,
+    // The pod is terminating, the pod is gone, 10 s and 20 s of silence, the removal starts, and the removal ends.
+    'api PUT raftclusters': 6,
     // Settling, RemovingVoter, Removed.
     'api POST events': 3,
   });
@@ -44,6 +44,6 @@ test('one removal needs few requests', async () => {
 test('the second of two removals needs fewer requests', async () => {
   const { 'store GET': reads, 'api PUT raftclusters': writes, 'store DELETE': removals } = await costOf(3);
   expect(removals).toBe(2);
-  expect(writes).toBeLessThanOrEqual(7);
+  expect(writes).toBeLessThanOrEqual(9);
   expect(reads).toBeLessThanOrEqual(39);
 });

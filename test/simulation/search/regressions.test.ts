@@ -46,6 +46,8 @@ test.each([
   ['a leader that cannot be verified shows that a member outlives its pod', 4176],
   ['a scale-down of the leader first admits an empty pod that it waits for', 3531],
   ['a closed budget selects a voter that has started a cluster of its own', -842_059],
+  ['a Lease that is lost and regained between two reconciles is a break', 577],
+  ['an election is a break for a member that was just added', 1528],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

@@ -16,7 +16,7 @@ const deadlines: Readonly<Record<Work['kind'], number>> = {
 /** For a grace period, a poll, a break at either end, and the difference between two operators' clocks. */
 const slack = 3 * minute;
 
-/** Milliseconds since the status had to ask for a person. Negative before that. */
+/** Milliseconds since the status had to call for the user. Negative before that. */
 export function overdueBy({ kind, since }: OpenWork, world: World): number {
   return world.now - since - deadlines[kind] - (kind === 'removal' ? delayOf(world) : 0) - slack;
 }
@@ -40,7 +40,7 @@ export function resetAge(open: readonly OpenWork[], world: World): string | unde
 }
 
 /**
- * L7: a removal, a pod's deletion or a start asks for nobody before its deadline. The status has shown an outage for
+ * L7: a removal, a pod's deletion or a start calls for no user before its deadline. The status has shown an outage for
  * `shownDown` milliseconds, which pages after a minute.
  */
 export function earlyPage(open: readonly OpenWork[], shownDown: number, world: World): string | undefined {

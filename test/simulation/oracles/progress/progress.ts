@@ -9,7 +9,7 @@ const interval = 250;
 /** The `for` of `RaftClusterStalled`. Milliseconds. */
 const alertTime = 300_000;
 
-/** L5 to L7: while faults continue, dead members are removed, and every wait ends or asks for a person. */
+/** L5 to L7: while faults continue, dead members are removed, and every wait ends or calls for the user. */
 export class Progress {
   readonly #world: World;
   readonly #report: (rule: string, message: string) => void;
@@ -31,7 +31,7 @@ export class Progress {
   get end(): string | undefined {
     if (this.#open.length === 0) return 'finished';
     const paged = this.#open.find((work) => overdueBy(work, this.#world) > alertTime);
-    return paged && `asks for a person: ${paged.kind}`;
+    return paged && `calls for the user: ${paged.kind}`;
   }
 
   #sample(): void {

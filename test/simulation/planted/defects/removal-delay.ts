@@ -25,7 +25,7 @@ export const removalDelayDefects: readonly Defect[] = [
     edits: [
       {
         file: silenceTimers,
-        find: 'followsBreak(id, report, before, poll, inputs.traits)',
+        find: 'followsBreak(report, before, poll, inputs.traits)',
         replace: 'false',
       },
     ],

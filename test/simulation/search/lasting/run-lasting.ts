@@ -14,7 +14,7 @@ export const firstLastingSeed = 2_000_000_000;
 /** Longer than any job with all its deadlines. Milliseconds. */
 const patience = 2 * 3_600_000;
 
-/** Runs one job under up to three recurring faults, until it is finished or has asked for a person. */
+/** Runs one job under up to three recurring faults, until it is finished or has called for the user. */
 export async function runLasting(seed: number, only: ReadonlySet<number> | undefined): Promise<Run> {
   const random = new Seeded(seed).fork('lasting');
   const job = draw(jobs, random);

@@ -79,11 +79,11 @@ describe('a bypass', () => {
   test('is needed once a rollout has stalled because budgets cannot be read', () => {
     const { world } = rolling();
     world.facts({ budgets: { kind: 'unavailable', message: 'Forbidden.' } }).reconcile();
-    const stalled = world
+    const condition = world
       .after(600_000)
       .reconcile()
       .status.conditions?.find(({ type }) => type === 'Stalled');
-    expect(stalled?.message).toContain('The rollout of StatefulSet arc has replaced no pod for 10 minutes. ');
+    expect(condition?.message).toContain('The rollout of StatefulSet arc has replaced no pod for 10 minutes. ');
   });
 
   test('does nothing with OnDelete', () =>
