@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { allowDeletionKey } from '../../src/api/deletion-guard.ts';
 import { Forbidden } from '../../src/cli/kube/api.ts';
 import type { Api } from '../../src/cli/kube/api.ts';
-import { deleteGuarded } from '../../src/cli/restart/guarded-deletion.ts';
+import { deleteGuarded } from '../../src/cli/operation/guarded-deletion.ts';
 import { pods } from '../../src/kube/resource.ts';
 
 const polled = { namespace: 'db', name: 'db-0', uid: 'uid', resourceVersion: '1' };

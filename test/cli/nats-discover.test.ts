@@ -7,7 +7,7 @@ import { ValueReader } from '../../src/cli/discover/values.ts';
 import { groupOf, groupsIn, withConfigMaps } from '../../src/cli/discover/workloads.ts';
 import type { Api } from '../../src/cli/kube/api.ts';
 import type { Pod } from '../../src/cli/kube/snapshot.ts';
-import { readStorage } from '../../src/cli/restart/storage.ts';
+import { readStorage } from '../../src/cli/operation/storage.ts';
 import type * as k8s from '../../src/kube/models.ts';
 import { metadataOf } from './fake-cluster.ts';
 import { chartConfig, chartPod } from './nats-chart.ts';

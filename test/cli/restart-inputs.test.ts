@@ -3,9 +3,9 @@ import { describe, expect, test } from '@jest/globals';
 import { groupOf } from '../../src/cli/discover/workloads.ts';
 import type { Api } from '../../src/cli/kube/api.ts';
 import type { Pod, Snapshot } from '../../src/cli/kube/snapshot.ts';
-import { readOperator } from '../../src/cli/restart/operator-facts.ts';
+import { readOperator } from '../../src/cli/operation/operator-facts.ts';
 import { selectPods } from '../../src/cli/restart/selection.ts';
-import { readStorage } from '../../src/cli/restart/storage.ts';
+import { readStorage } from '../../src/cli/operation/storage.ts';
 
 describe('storage', () => {
   const pvc = (name: string) => ({ name, persistentVolumeClaim: { claimName: `${name}-db-0` } });

@@ -4,7 +4,7 @@ import { render } from '../../src/api/advice/message.ts';
 import type { Pod } from '../../src/cli/kube/snapshot.ts';
 import { describeDone, prepareRestart } from '../../src/cli/restart/prepare.ts';
 import { lostMember } from '../../src/cli/restart/rejoin.ts';
-import type { Poll } from '../../src/cli/restart/store.ts';
+import type { Poll } from '../../src/cli/operation/store.ts';
 import { assess } from '../../src/membership/assess/assess.ts';
 import { cluster } from '../membership/cluster.ts';
 import type { Cluster } from '../membership/cluster.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { Session } from '../../src/cli/kube/session.ts';
-import { RestartLease } from '../../src/cli/restart/lease.ts';
+import { OperationLease } from '../../src/cli/operation/lease.ts';
 import { render } from '../../src/api/advice/message.ts';
 import { Restarter } from '../../src/cli/restart/restarter.ts';
 import type { RestarterOptions } from '../../src/cli/restart/restarter.ts';
-import type { Poll } from '../../src/cli/restart/store.ts';
+import type { Poll } from '../../src/cli/operation/store.ts';
 import type { CachedSet } from '../../src/controller/cache/projections.ts';
 import { projectPod } from '../../src/controller/cache/projections.ts';
 import { KubeError } from '../../src/kube/kube-error.ts';
@@ -94,7 +94,7 @@ class Harness {
     return new Restarter({
       session: this.session,
       store: { ...this.store, ...store },
-      leases: [new RestartLease(this.session, set)],
+      leases: [new OperationLease(this.session, set)],
       selection: { scope: all, selected: new Set(uids), pods: [], progress: new Map([['arc', uids]]) },
       timeout: 60_000,
       interrupted: this.interruption.signal,
@@ -185,11 +185,11 @@ test('an interrupted restart frees the Lease, and keeps its progress for the sam
   const harness = new Harness();
   harness.onSleep = () => harness.interruption.abort();
   await expect(harness.run()).rejects.toThrow('Interrupted.');
-  expect(await new RestartLease(harness.session, set).read()).toEqual({
+  expect(await new OperationLease(harness.session, set).read()).toEqual({
     isHeld: false,
     unfinished: { pods: uids, stoppedAt: expect.closeTo(harness.world.now().wall - 1500, -3) },
   });
-  expect((await new RestartLease(harness.session, { ...set, revision: 'new' }).read()).unfinished).toBeUndefined();
+  expect((await new OperationLease(harness.session, { ...set, revision: 'new' }).read()).unfinished).toBeUndefined();
 });
 
 test('after an eviction with an unknown outcome, the next restart waits for the Lease to expire', async () => {
@@ -204,7 +204,7 @@ test('after an eviction with an unknown outcome, the next restart waits for the 
 
 test('a second restart is refused while the first renews the Lease', async () => {
   const harness = new Harness();
-  const first = new RestartLease(harness.session, set);
+  const first = new OperationLease(harness.session, set);
   await first.acquire(harness.interruption.signal);
   harness.onSleep = async () => first.renew();
   await expect(harness.run()).rejects.toThrow('Another restart or replacement of StatefulSet arc is running');
@@ -220,7 +220,7 @@ test.each([
   const harness = new Harness();
   harness.failures = [status(code, message)];
   await expect(harness.run()).rejects.toThrow(`Pod arc-2 was not evicted. POST: ${code} ${message}`);
-  expect((await new RestartLease(harness.session, set).read()).isHeld).toBe(false);
+  expect((await new OperationLease(harness.session, set).read()).isHeld).toBe(false);
 });
 
 /** The log of a restart in which arc-2 takes this many milliseconds to return. */

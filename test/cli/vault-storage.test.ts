@@ -6,7 +6,7 @@ import { Forbidden } from '../../src/cli/kube/api.ts';
 import type { Api } from '../../src/cli/kube/api.ts';
 import type { Pod } from '../../src/cli/kube/snapshot.ts';
 import { readVolumes } from '../../src/cli/replace/read/volumes.ts';
-import { readStorage } from '../../src/cli/restart/storage.ts';
+import { readStorage } from '../../src/cli/operation/storage.ts';
 import { locateData } from '../../src/controller/observe/data-location.ts';
 import { storageOf } from '../../src/controller/observe/pod-storage.ts';
 import type { ObjectKey } from '../../src/kube/kube-client.ts';

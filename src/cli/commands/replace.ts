@@ -17,7 +17,7 @@ import { inOrder } from '../replace/request.ts';
 import { readBackups } from '../replace/run/kept-volumes.ts';
 import type { Backup } from '../replace/run/kept-volumes.ts';
 import { Replacer } from '../replace/run/replacer.ts';
-import { requireFree } from '../restart/lease.ts';
+import { requireFree } from '../operation/lease.ts';
 
 export interface ReplaceFlags extends StoreFlags, PlanFlags {
   readonly pod: readonly string[];

@@ -14,16 +14,16 @@ import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { notesOf } from '../report/data.ts';
 import { reportFromPods } from '../report/from-pods.ts';
-import { firstPoll } from '../restart/first-poll.ts';
+import { firstPoll } from '../operation/first-poll.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
-import { leasesOf, requireFree } from '../restart/lease.ts';
-import { stalledChange } from '../restart/operator-facts.ts';
+import { leasesOf, requireFree } from '../operation/lease.ts';
+import { stalledChange } from '../operation/operator-facts.ts';
 import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
 import { lostMember } from '../restart/rejoin.ts';
 import { Restarter } from '../restart/restarter.ts';
 import { selectPods } from '../restart/selection.ts';
 import type { SelectionFlags } from '../restart/selection.ts';
-import { Store } from '../restart/store.ts';
+import { Store } from '../operation/store.ts';
 import { streamWarnings } from '../restart/streams.ts';
 
 export interface RestartFlags extends StoreFlags, SelectionFlags {

@@ -1,7 +1,7 @@
 /** What a replacement has begun. It is kept in the StatefulSet's Lease, so that another run can continue. */
 import { z } from 'zod';
 
-import type { RestartLease } from '../restart/lease.ts';
+import type { OperationLease } from '../operation/lease.ts';
 
 const recordSchema = z.object({
   pod: z.string(),
@@ -34,7 +34,7 @@ export function parseRecords(json: string | undefined): readonly ReplacementReco
   }
 }
 
-export async function readRecords(leases: readonly RestartLease[]): Promise<readonly ReplacementRecord[]> {
+export async function readRecords(leases: readonly OperationLease[]): Promise<readonly ReplacementRecord[]> {
   const stored = await Promise.all(leases.map(async (lease) => lease.readReplacements()));
   return stored.flatMap(parseRecords);
 }

@@ -10,7 +10,7 @@ import type { Hold } from '../../membership/plan/disruption/rollout/hold.ts';
 import { Refusal } from '../io/outcome.ts';
 import { seedAdvice } from './rejoin.ts';
 import type { Selection } from './selection.ts';
-import type { Poll } from './store.ts';
+import type { Poll } from '../operation/store.ts';
 
 export interface Prepared {
   readonly selection: Selection;

@@ -10,21 +10,21 @@ import type { DeletePod, RestartPlan } from '../../membership/plan/disruption/re
 import { inTermsOfFlags } from '../io/arguments.ts';
 import { CommandError, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
-import { whyAwaited } from './awaited-pod.ts';
-import { deleteGuarded } from './guarded-deletion.ts';
-import type { RestartLease } from './lease.ts';
-import { stalledChange } from './operator-facts.ts';
-import { maxAge, maxTransfers, pollInterval, usualWait } from './pace.ts';
+import { whyAwaited } from '../operation/awaited-pod.ts';
+import { deleteGuarded } from '../operation/guarded-deletion.ts';
+import type { OperationLease } from '../operation/lease.ts';
+import { stalledChange } from '../operation/operator-facts.ts';
+import { maxAge, maxTransfers, pollInterval, usualWait } from '../operation/pace.ts';
 import { refusalFor } from './prepare.ts';
 import { lostMember } from './rejoin.ts';
 import type { LostMember } from './rejoin.ts';
 import type { Selection } from './selection.ts';
-import type { Poll, Store } from './store.ts';
+import type { Poll, Store } from '../operation/store.ts';
 
 export interface RestarterOptions {
   readonly session: Pick<Session, 'api' | 'clock' | 'namespace'>;
   readonly store: Pick<Store, 'poll' | 'withData' | 'isUnchanged' | 'transfer'>;
-  readonly leases: readonly Pick<RestartLease, 'set' | 'acquire' | 'renew' | 'release'>[];
+  readonly leases: readonly Pick<OperationLease, 'set' | 'acquire' | 'renew' | 'release'>[];
   readonly selection: Selection;
   /** Milliseconds to wait after the last eviction. */
   readonly timeout: number;

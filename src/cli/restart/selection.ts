@@ -3,7 +3,7 @@ import type { Restart } from '../../membership/plan/disruption/restart/request.t
 import { formatTime } from '../../ports/wall-time.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import type { Progress } from './lease.ts';
+import type { Progress } from '../operation/lease.ts';
 
 export interface SelectionFlags {
   readonly outdated?: true;

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { text } from '../../../api/advice/text.ts';
 import { Refusal } from '../../io/outcome.ts';
 import type { Api } from '../../kube/api.ts';
-import type { RestartLease } from '../../restart/lease.ts';
+import type { OperationLease } from '../../operation/lease.ts';
 import { findPod } from '../hold.ts';
 import { lossRefusal } from './plan.ts';
 import type { Plan } from './plan.ts';
@@ -39,7 +39,7 @@ export interface Basis {
 }
 
 /** Another run may have started, or finished, while the prompt was open. Its pods must not be replaced twice. */
-export async function requireSameBasis(api: Api, leases: readonly RestartLease[], basis: Basis): Promise<void> {
+export async function requireSameBasis(api: Api, leases: readonly OperationLease[], basis: Basis): Promise<void> {
   if (!isDeepStrictEqual(await readRecords(leases), basis.records))
     throw new Refusal('Another replacement ran after the plan was made. Nothing was changed.');
   for (const { name, uid } of basis.pods)

@@ -11,7 +11,7 @@ import { podOfMember } from '../../../membership/model/identity.ts';
 import { isDesired } from '../../../membership/model/observation.ts';
 import type { SetFacts } from '../../../membership/model/observation.ts';
 import { peerUrlOf } from '../../../membership/model/peer-address.ts';
-import type { Operator } from '../../restart/operator-facts.ts';
+import type { Operator } from '../../operation/operator-facts.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
 import { inOrder, requestStep } from '../request.ts';

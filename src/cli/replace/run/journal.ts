@@ -1,13 +1,13 @@
 import { ordinalIn } from '../../../membership/views/responses.ts';
-import type { RestartLease } from '../../restart/lease.ts';
+import type { OperationLease } from '../../operation/lease.ts';
 import type { ReplacementRecord } from '../record.ts';
 
 /** The records of a run, each in the Lease of its pod's StatefulSet. */
 export class Journal {
-  readonly #leases: readonly RestartLease[];
+  readonly #leases: readonly OperationLease[];
   #records: ReadonlyMap<string, ReplacementRecord>;
 
-  constructor(leases: readonly RestartLease[], records: readonly ReplacementRecord[]) {
+  constructor(leases: readonly OperationLease[], records: readonly ReplacementRecord[]) {
     this.#leases = leases;
     this.#records = new Map(records.map((record) => [record.pod, record]));
   }
@@ -43,11 +43,11 @@ export class Journal {
   }
 }
 
-function jsonFor(lease: RestartLease, records: readonly ReplacementRecord[]): string | null {
+function jsonFor(lease: OperationLease, records: readonly ReplacementRecord[]): string | null {
   const own = records.filter(({ pod }) => isOf(lease, pod));
   return own.length > 0 ? JSON.stringify(own) : null;
 }
 
-function isOf({ set }: RestartLease, pod: string): boolean {
+function isOf({ set }: OperationLease, pod: string): boolean {
   return ordinalIn(set.name, pod) !== undefined;
 }

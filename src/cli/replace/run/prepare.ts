@@ -8,11 +8,11 @@ import type { Inspection } from '../../inspect/inspect.ts';
 import { CommandError, Refusal } from '../../io/outcome.ts';
 import { Forbidden } from '../../kube/api.ts';
 import type { Session } from '../../kube/session.ts';
-import { firstPoll } from '../../restart/first-poll.ts';
-import { leasesOf } from '../../restart/lease.ts';
-import type { RestartLease } from '../../restart/lease.ts';
-import { Store } from '../../restart/store.ts';
-import type { Poll } from '../../restart/store.ts';
+import { firstPoll } from '../../operation/first-poll.ts';
+import { leasesOf } from '../../operation/lease.ts';
+import type { OperationLease } from '../../operation/lease.ts';
+import { Store } from '../../operation/store.ts';
+import type { Poll } from '../../operation/store.ts';
 import type { Basis, Consent } from '../plan/consent.ts';
 import { lossRefusal, planFor } from '../plan/plan.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -52,7 +52,7 @@ export interface Preparation {
   readonly request: Request;
   readonly store: Store;
   readonly poll: Poll;
-  readonly leases: readonly RestartLease[];
+  readonly leases: readonly OperationLease[];
   /** Those that still count. */
   readonly records: readonly ReplacementRecord[];
   readonly plans: readonly Prepared[];

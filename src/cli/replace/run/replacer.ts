@@ -6,10 +6,10 @@ import { pvcsOf } from '../../../membership/views/volumes.ts';
 import { CommandError, messageOf, Refusal } from '../../io/outcome.ts';
 import { Forbidden } from '../../kube/api.ts';
 import type { Session } from '../../kube/session.ts';
-import type { RestartLease } from '../../restart/lease.ts';
-import { readOperator } from '../../restart/operator-facts.ts';
-import { maxAge, maxTransfers, pollInterval, usualWait } from '../../restart/pace.ts';
-import type { Poll, Store } from '../../restart/store.ts';
+import type { OperationLease } from '../../operation/lease.ts';
+import { readOperator } from '../../operation/operator-facts.ts';
+import { maxAge, maxTransfers, pollInterval, usualWait } from '../../operation/pace.ts';
+import type { Poll, Store } from '../../operation/store.ts';
 import { requireConsent } from '../plan/consent.ts';
 import type { Consent } from '../plan/consent.ts';
 import { holdFinalizer } from '../hold.ts';
@@ -30,7 +30,7 @@ export interface ReplacerOptions {
   readonly session: Session;
   readonly store: Store;
   /** The caller acquires them. */
-  readonly leases: readonly RestartLease[];
+  readonly leases: readonly OperationLease[];
   readonly request: Request;
   readonly records: readonly ReplacementRecord[];
   /** By pod name. */

@@ -3,7 +3,7 @@ import { KubeError } from '../../../kube/kube-error.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { persistentVolumeClaims } from '../../../kube/resource.ts';
 import type { Api } from '../../kube/api.ts';
-import { removeOverride } from '../../restart/guarded-deletion.ts';
+import { removeOverride } from '../../operation/guarded-deletion.ts';
 import { findPod, isHeld, setHold } from '../hold.ts';
 import type { ReplacementRecord } from '../record.ts';
 

@@ -4,7 +4,7 @@ import { text } from '../../../api/advice/text.ts';
 import type { Clock } from '../../../ports/clock.ts';
 import { Refusal } from '../../io/outcome.ts';
 import type { CommandError } from '../../io/outcome.ts';
-import { usualWait } from '../../restart/pace.ts';
+import { usualWait } from '../../operation/pace.ts';
 
 /** Says what a replacement waits for, and ends it when that takes too long. Times are monotonic milliseconds. */
 export class Waiting {

@@ -30,7 +30,7 @@ export interface Progress {
 }
 
 /** Lets one restart or replacement at a time work on a StatefulSet, and keeps its progress for the next run. */
-export class RestartLease {
+export class OperationLease {
   readonly set: CachedSet;
   readonly #session: Pick<Session, 'api' | 'clock' | 'terminal'>;
   readonly #key: { readonly namespace: string; readonly name: string };
@@ -145,12 +145,14 @@ export class RestartLease {
 }
 
 /** In the same order for every user, so that one of two gets them all. */
-export function leasesOf(session: Session, { sets }: Snapshot): readonly RestartLease[] {
-  return [...sets.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1)).map((set) => new RestartLease(session, set));
+export function leasesOf(session: Session, { sets }: Snapshot): readonly OperationLease[] {
+  return [...sets.values()]
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map((set) => new OperationLease(session, set));
 }
 
 /** A real run would wait for a Lease that is held. */
-export async function requireFree(all: readonly RestartLease[]): Promise<void> {
+export async function requireFree(all: readonly OperationLease[]): Promise<void> {
   const states = await Promise.all(all.map(async (lease) => lease.read()));
   if (states.some(({ isHeld }) => isHeld))
     throw new Refusal('Another restart or replacement is running, or was killed.');
