@@ -163,6 +163,8 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .option('-y, --yes', 'Do not prompt for confirmation')
     .option('--accept-data-loss', 'Accept the loss of the data that the plan lists')
     .option('--script-joins', "Confirm that etcd's start script adds an empty pod to the existing cluster")
+    .option('--volume-fits', 'Confirm that the pod gets an empty volume that is large enough')
+    .option('--abort', 'Give up an unfinished replacement at once, and undo what can be undone')
     .option('--start-over', 'Replace the pod again, instead of waiting for an unfinished replacement')
     .option('--no-wait', 'End once nothing is left to change, without waiting for the new member')
     .option('--timeout <duration>', 'How long to wait for each step, or 0 for no limit (default: 30m)', parseTimeout)

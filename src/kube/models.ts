@@ -16,6 +16,7 @@ export type PodDisruptionBudget = Stored<client.V1PodDisruptionBudget>;
 export type Secret = Stored<client.V1Secret>;
 export type Service = Stored<client.V1Service>;
 export type StatefulSet = Stored<client.V1StatefulSet>;
+export type StorageClass = Stored<client.V1StorageClass>;
 export type ValidatingAdmissionPolicy = Stored<client.V1ValidatingAdmissionPolicy>;
 export type ValidatingAdmissionPolicyBinding = Stored<client.V1ValidatingAdmissionPolicyBinding>;
 
@@ -32,6 +33,7 @@ export type VersionInfo = Wire<client.VersionInfo>;
 export type WatchEvent = Wire<client.V1WatchEvent>;
 
 // Parts of objects.
+export type ClaimTemplate = Wire<client.V1PersistentVolumeClaim>;
 export type Container = Wire<client.V1Container>;
 export type ContainerStateRunning = Wire<client.V1ContainerStateRunning>;
 export type ContainerStateTerminated = Wire<client.V1ContainerStateTerminated>;

@@ -20,6 +20,7 @@ export const networkPolicies = namespaced<k8s.NetworkPolicy>('networking.k8s.io'
 export const serviceAccounts = namespaced('', 'serviceaccounts');
 export const persistentVolumeClaims = namespaced<k8s.PersistentVolumeClaim>('', 'persistentvolumeclaims');
 export const persistentVolumes = clusterScoped<k8s.PersistentVolume>('', 'persistentvolumes');
+export const storageClasses = clusterScoped<k8s.StorageClass>('storage.k8s.io', 'storageclasses');
 export const nodes = clusterScoped<k8s.Node>('', 'nodes');
 export const statefulSets = namespaced<k8s.StatefulSet>('apps', 'statefulsets');
 export const podDisruptionBudgets = namespaced<k8s.PodDisruptionBudget>('policy', 'poddisruptionbudgets');

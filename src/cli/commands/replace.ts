@@ -1,28 +1,35 @@
 import type { Message } from '../../api/advice/message.ts';
-import { text } from '../../api/advice/text.ts';
+import { sentences } from '../../api/advice/text.ts';
 import { timeoutOf } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { verbatim } from '../io/layout.ts';
-import { CommandError, messageOf, verdictOf } from '../io/outcome.ts';
+import { CommandError, messageOf, Refusal, verdictOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import type { Line } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 import { requireSameBasis } from '../replace/plan/consent.ts';
 import { forUser } from '../replace/plan/plan.ts';
-import { prepare, refusalOf, requirePermissions } from '../replace/run/prepare.ts';
+import { neededPods, prepare, refusalOf, requirePermissions } from '../replace/run/prepare.ts';
 import type { PlanFlags, PodPlan, Preparation } from '../replace/run/prepare.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
 import { inOrder } from '../replace/request.ts';
-import { readBackups } from '../replace/run/kept-volumes.ts';
-import type { Backup } from '../replace/run/kept-volumes.ts';
+import type { Request } from '../replace/request.ts';
+import { abort } from '../replace/end/abort.ts';
+import { backupOf, readOldVolumes, StorageReused } from '../replace/end/kept-volumes.ts';
+import type { Backup, OldVolume } from '../replace/end/kept-volumes.ts';
+import { oldVolumeLines } from '../replace/end/last-lines.ts';
+import { describeSuperseded } from '../replace/end/superseded.ts';
+import { sendDryRuns } from '../replace/plan/dry-runs.ts';
 import { Replacer } from '../replace/run/replacer.ts';
 import { requireFree } from '../operation/lease.ts';
+import { replaceAbort } from './replace-abort.ts';
 
 export interface ReplaceFlags extends StoreFlags, PlanFlags {
   readonly pod: readonly string[];
   readonly yes?: true;
   readonly scriptJoins?: true;
+  readonly volumeFits?: true;
+  readonly abort?: true;
   readonly wait?: boolean;
   /** Milliseconds. Zero means no limit. */
   readonly timeout?: number;
@@ -43,29 +50,36 @@ interface Run {
   readonly report: ReplaceReport<Message>;
   /** Completes the commands in a message. */
   reach: (message: Message) => Message;
+  oldVolumes: readonly OldVolume[];
+  hasCaughtUp: boolean;
 }
 
 export async function replace(session: Session, targets: Targets, flags: ReplaceFlags): Promise<Verdict> {
   const { terminal, output, prompt } = session;
+  if (flags.abort && flags.dryRun) throw new CommandError('--abort has no dry run.');
+  if (flags.abort) return replaceAbort(session, requestOf(targets, flags));
   if (!flags.yes && !flags.dryRun && !prompt)
     throw new CommandError('There is no terminal to confirm the plan. Pass --yes, or --dry-run to see it.');
   const report: ReplaceReport<Message> = { plan: [], steps: [], replaced: [], keptVolumes: [] };
-  const run: Run = { session, flags, report, reach: (message) => message };
+  const run: Run = { session, flags, report, reach: (message) => message, oldVolumes: [], hasCaughtUp: false };
   const { verdict, message } = await planAndRun(run, targets).then(
     (done) => ({ verdict: 'healthy', message: done }) as const,
     (error: unknown) => ({ verdict: verdictOf(error), message: run.reach(messageOf(error)) }) as const,
   );
+  const kept = run.oldVolumes.map((old) => ({ old, backup: backupOf(old, session.namespace, run.hasCaughtUp) }));
+  report.keptVolumes = kept.flatMap(({ backup }) => backup ?? []);
   if (output) {
     terminal.printData({ ...report, verdict, message }, output);
     return verdict;
   }
   if (verdict === 'healthy') terminal.print([{ text: message, tone: verdict }]);
   else terminal.error(message);
-  for (const backup of report.keptVolumes) {
-    terminal.print(restoreLines(backup));
-    if (verdict === 'healthy') terminal.print(deletionLines(backup, flags));
-  }
+  for (const { old, backup } of kept) terminal.print(oldVolumeLines(old, backup, session.isWide));
   return verdict;
+}
+
+function requestOf(targets: Targets, flags: ReplaceFlags): Request {
+  return { store: targetWords(targets, flags), pods: inOrder(flags.pod), scriptJoins: !!flags.scriptJoins };
 }
 
 async function planAndRun(run: Run, targets: Targets): Promise<string> {
@@ -73,25 +87,46 @@ async function planAndRun(run: Run, targets: Targets): Promise<string> {
   const { terminal, output, namespace } = session;
   const inspection = await inspectTarget(session, targets, flags);
   run.reach = (message) => forUser(message, { inspection });
-  const request = { store: targetWords(targets, flags), pods: inOrder(flags.pod), scriptJoins: !!flags.scriptJoins };
+  const request = requestOf(targets, flags);
   const preparation = await prepare(session, inspection, request, flags);
   report.plan = preparation.plans.map(({ pod, notes, losses, isForced }) => ({ pod, notes, losses, isForced }));
   const refusal = refusalOf(preparation.plans, flags);
   if (refusal) throw refusal;
-  if (!output) terminal.print(report.plan.flatMap(planLines));
-  await requirePermissions(session, preparation);
+  try {
+    await requirePermissions(session, preparation);
+    await checkWrites(run, preparation);
+  } finally {
+    if (!output) terminal.print(report.plan.flatMap(planLines));
+  }
   if (flags.dryRun) {
     await requireFree(preparation.leases);
     return 'Dry run: nothing was changed.';
   }
   const names = request.pods.join(', ');
   if (!flags.yes) requireYes(await session.prompt?.(`Replace ${names} in namespace ${namespace}? [y/N] `));
-  await runUnderLeases(run, preparation);
-  return flags.wait === false ? `Done. Replaced ${names}.` : `Done. Replaced, live and caught up: ${names}.`;
+  await giveBack(session, neededPods(preparation));
+  return runUnderLeases(run, preparation);
 }
 
-async function runUnderLeases({ session, flags, report, reach }: Run, preparation: Preparation): Promise<void> {
-  const { terminal, output, api, namespace } = session;
+/** A run that follows an unfinished one starts anyway, because it may have to release the pod. */
+async function checkWrites({ session, report }: Run, { plans }: Preparation): Promise<void> {
+  if (plans.some(({ subject }) => subject?.isHeld === true)) return;
+  for (const { pod, subject } of plans) {
+    const gaps = subject ? await sendDryRuns(session.api, subject) : [];
+    report.plan = report.plan.map((plan) => (plan.pod === pod ? { ...plan, notes: [...plan.notes, ...gaps] } : plan));
+  }
+}
+
+/** Does not wait for the Lease of a killed run. Throws `Refusal` unless there are no such pods. */
+async function giveBack(session: Session, pods: readonly string[]): Promise<void> {
+  const notes: string[] = [];
+  for (const pod of pods) notes.push(...(await abort(session, pod)).notes);
+  if (notes.length > 0) throw new Refusal(sentences('The store has no verified leader.', ...notes));
+}
+
+async function runUnderLeases(run: Run, preparation: Preparation): Promise<string> {
+  const { session, flags, report, reach } = run;
+  const { terminal, output, api } = session;
   const { leases, plans, basis } = preparation;
   const interrupted = session.interruption?.() ?? new AbortController().signal;
   const replacer = new Replacer({
@@ -107,33 +142,24 @@ async function runUnderLeases({ session, flags, report, reach }: Run, preparatio
   try {
     for (const lease of leases) await lease.acquire(interrupted);
     await requireSameBasis(api, leases, basis);
-    await replacer.run().catch((error: unknown) => {
-      terminal.note('The replacement is not finished. Run the same command again to continue it.');
+    const end = await replacer.run().catch((error: unknown) => {
+      if (!(error instanceof StorageReused))
+        terminal.note('The replacement is not finished. Run the same command again to continue it, or add --abort.');
       throw error;
     });
+    if (end === 'superseded') return await describeSuperseded(session, preparation);
+    const names = preparation.request.pods.join(', ');
+    run.hasCaughtUp = flags.wait !== false;
+    return run.hasCaughtUp ? `Done. Replaced, live and caught up: ${names}.` : `Done. Replaced ${names}.`;
   } catch (error) {
     throw interrupted.aborted && error === interrupted.reason ? new CommandError('Interrupted.') : error;
   } finally {
     await replacer.release();
     report.replaced = [...replacer.replaced];
-    report.keptVolumes = await readBackups(api, namespace, replacer.keptVolumes);
+    run.oldVolumes = await readOldVolumes(api, replacer.recordsOfReplaced);
   }
 }
 
 function planLines({ pod, notes, losses }: PodPlan): readonly Line[] {
   return [`Plan for pod ${pod}:`, ...notes, ...losses.map((loss) => `May be lost: ${loss}`), ''];
-}
-
-function restoreLines({ volume, pvc, claim }: Backup<Message>): readonly Line[] {
-  return [
-    '',
-    `The old data is on PersistentVolume ${volume}. To get it back as PVC ${pvc}, run:`,
-    verbatim(text`  ${claim}`),
-  ];
-}
-
-function deletionLines(backup: Backup<Message>, { wait }: ReplaceFlags): readonly Line[] {
-  const lead =
-    wait === false ? 'To delete it once the new member is live and has caught up, run:' : 'To delete it, run:';
-  return [lead, verbatim(text`  ${backup.delete}`)];
 }

@@ -12,7 +12,7 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import { KubeTransport } from '../../kube/kube-transport.ts';
 import type { KubeRequest } from '../../kube/kube-transport.ts';
 import type * as k8s from '../../kube/models.ts';
-import { pods } from '../../kube/resource.ts';
+import { pathOf, pods } from '../../kube/resource.ts';
 import type { Resource } from '../../kube/resource.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { noMetrics } from '../../ports/metrics.ts';
@@ -29,6 +29,14 @@ export interface Permission {
   /** Undefined for all namespaces or a cluster-scoped resource. */
   readonly namespace?: string | undefined;
 }
+
+export interface DryRun extends Omit<Permission, 'subresource'> {
+  readonly verb: keyof typeof writeMethods;
+  /** The object to create, or a JSON merge patch. */
+  readonly body?: object;
+}
+
+const writeMethods = { create: 'POST', patch: 'PATCH', delete: 'DELETE' } as const;
 
 export interface LogTail {
   readonly container: string;
@@ -174,6 +182,21 @@ export class Api {
         throw translateError(error, { verb: 'delete', resource, ...key });
       },
     );
+  }
+
+  /** Runs validation and admission, and stores nothing. */
+  async dryRun({ body, ...write }: DryRun): Promise<void> {
+    const { verb, resource } = write;
+    await this.#send({
+      what: `${writeMethods[verb]} ${resource.plural}`,
+      method: writeMethods[verb],
+      path: pathOf(resource, write, { dryRun: 'All' }),
+      headers: { 'content-type': verb === 'patch' ? 'application/merge-patch+json' : 'application/json' },
+      // A deletion with a body ignores the query.
+      body: JSON.stringify(verb === 'delete' ? bodyOf<k8s.DeleteOptions>()({ dryRun: ['All'] }) : body),
+    }).catch((error: unknown) => {
+      throw translateError(error, write);
+    });
   }
 
   /** Must never be retried, not even after HTTP 429: each attempt needs a fresh decision. */

@@ -31,7 +31,7 @@ export async function deleteGuarded(api: Api, kind: Kind, target: Target): Promi
 }
 
 /** A long denial is cut before it names the annotation, but it starts with the name of its policy. */
-function isGuardDenial(error: unknown): boolean {
+export function isGuardDenial(error: unknown): boolean {
   const signs = [deletionPolicyNames.volumes[0], ...deletionPolicyNames.pods, allowDeletionKey];
   return error instanceof Forbidden && signs.some((sign) => error.message.includes(sign));
 }

@@ -9,6 +9,7 @@ import { Refusal } from '../io/outcome.ts';
 import { textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { retryConflicts } from './conflicts.ts';
 
 /** What an unfinished restart of all pods began with: the template's revision, and the UIDs of the pods. */
 const progressAnnotation = 'raftcluster.dev/restart';
@@ -72,6 +73,19 @@ export class OperationLease {
     await this.#hold(lease);
   }
 
+  /** Takes the Lease at once. Returns whether it had a holder, which notices before its next write. */
+  async seize(): Promise<boolean> {
+    return retryConflicts(async () => {
+      const lease = await this.#find();
+      await this.#write(lease, {});
+      return holderOf(lease) !== undefined;
+    });
+  }
+
+  async isLost(): Promise<boolean> {
+    return holderOf(await this.#find()) !== this.#holder;
+  }
+
   /** Throws `Refusal` if the Lease was lost. With `selected`, it also records the pods of a restart. */
   async renew(selected?: readonly string[]): Promise<void> {
     const lease = await this.#own();
@@ -99,7 +113,7 @@ export class OperationLease {
     const { uid, resourceVersion, annotations = {} } = lease.metadata;
     const hasRestart = !isFinished && annotations[progressAnnotation] !== undefined;
     const replacements = records === undefined ? (annotations[replacementsAnnotation] ?? null) : records;
-    if (!hasRestart && replacements === null) return api.delete(leases, { ...this.#key, uid });
+    if (!hasRestart && replacements === null) return api.delete(leases, { ...this.#key, uid, resourceVersion });
     const ended = isFinished ? { [progressAnnotation]: null, [timeAnnotation]: null } : {};
     const metadata = { resourceVersion, annotations: { ...ended, [replacementsAnnotation]: replacements } };
     await api.patch(leases, this.#key, { metadata, spec: { holderIdentity: null } });
@@ -116,6 +130,12 @@ export class OperationLease {
   }
 
   async #hold(lease: k8s.Lease | undefined, more: Readonly<Record<string, string | null>> = {}): Promise<void> {
+    await this.#write(lease, more).catch((error: unknown) => {
+      throw error instanceof KubeError && error.status === 409 ? this.#taken() : error;
+    });
+  }
+
+  async #write(lease: k8s.Lease | undefined, more: Readonly<Record<string, string | null>>): Promise<void> {
     const { api, clock } = this.#session;
     const { wall } = clock.now();
     const renewTime = formatMicroTime(wall);
@@ -128,13 +148,9 @@ export class OperationLease {
         }
       : {};
     const metadata = { ...this.#key, ownerReferences, annotations, resourceVersion: lease?.metadata.resourceVersion };
-    try {
-      const changed = { ...metadata, annotations: { ...annotations, ...more } };
-      if (lease) await api.patch(leases, this.#key, { metadata: changed, spec });
-      else await api.create(leases, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
-    } catch (error) {
-      throw error instanceof KubeError && error.status === 409 ? this.#taken() : error;
-    }
+    const changed = { ...metadata, annotations: { ...annotations, ...more } };
+    if (lease) await api.patch(leases, this.#key, { metadata: changed, spec });
+    else await api.create(leases, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
   }
 
   #taken(): Refusal {

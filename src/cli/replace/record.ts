@@ -10,6 +10,10 @@ const recordSchema = z.object({
   pvcUids: z.array(z.string()).readonly(),
   /** The PersistentVolumes that are kept. */
   volumes: z.array(z.string()).readonly(),
+  /** Their UIDs by name. Version 0.4.0 recorded neither these nor `changesMembers`. */
+  volumeUids: z.record(z.string(), z.string()).optional(),
+  /** Set before the first request that changes the members, which cannot be taken back. */
+  changesMembers: z.boolean().optional(),
   /** The old member, if it has to be removed. */
   member: z.string().optional(),
   peerUrl: z.string().optional(),

@@ -118,7 +118,7 @@ describe('--no-wait', () => {
     const world = World.of();
     const { verdict, out } = await world.replace('db-1', { ...yes, wait: false });
     expect([verdict, out]).toEqual(['healthy', expect.stringContaining('Done. Replaced db-1.')]);
-    expect(out).toContain('To delete it once the new member is live');
+    expect(out).not.toContain('To delete it');
     expect(faultsAfterSuccess(world, 'db-1')).toEqual(['db-1 is not a live voter']);
   });
 

@@ -4,7 +4,7 @@ import type { KubeClient } from '../../testbed/kube-client.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 
 interface Claim extends KubeObject {
-  readonly spec: { readonly volumeName?: string };
+  readonly spec: { readonly volumeName?: string; readonly storageClassName?: string };
 }
 
 interface Volume extends KubeObject {
@@ -52,6 +52,8 @@ export class Provisioner {
       if (!present.has(uid) && !(await this.#isRetained(uid))) await this.#remove(uid);
     for (const { metadata, spec } of claims) {
       if (spec.volumeName !== undefined || this.#stop.signal.aborted) continue;
+      // That class is for a provisioner of the scene's own.
+      if (spec.storageClassName === this.#namespace) continue;
       await this.#provision(metadata);
       await this.#kube.patch({ ...ref, name: metadata.name }, { spec: { volumeName: nameOf(metadata.uid) } });
     }
@@ -67,7 +69,8 @@ export class Provisioner {
       csi: { driver: 'disks.example.com', volumeHandle: uid },
       claimRef,
     };
-    await this.#kube.apply([{ ...volumes, metadata: { name: nameOf(uid) }, spec }]);
+    const annotations = { 'pv.kubernetes.io/provisioned-by': spec.csi.driver };
+    await this.#kube.apply([{ ...volumes, metadata: { name: nameOf(uid), annotations }, spec }]);
   }
 
   async #isRetained(uid: string): Promise<boolean> {

@@ -86,7 +86,7 @@ export async function everyPodMoves(scene: Scene): Promise<void> {
     await new Guard(scene).kubectl('patch', `pv/${(await volumes.pvcOf('arc-2')).spec.volumeName}`, '-p', retain);
     const outputs: string[] = [];
     for (const pod of ['arc-1', 'arc-0', 'arc-2']) {
-      outputs.push(await site.replace(pod, `kubectl raft replace sts/arc --pod=${pod}`));
+      outputs.push(await site.replace(pod, `kubectl raft replace sts/arc --pod=${pod} -o wide`));
       expect(outputs.at(-1)).toContain('gets the storage class fast');
       expect(await site.storageClassOf(pod)).toBe('fast');
     }

@@ -107,6 +107,42 @@ export async function voterFailsLate(scene: Scene): Promise<void> {
   });
 }
 
+/** The run is suspended, so it still holds its Lease, and continues after the abort. */
+export async function givenUp(scene: Scene): Promise<void> {
+  await interrupted(scene, async (stage) => {
+    const { site, command } = stage;
+    const { volumeName } = (await site.volumes.pvcOf(pod)).spec;
+    let aborted: Promise<unknown> | undefined;
+    const { output } = await site.admin.confirm(command, (line, signal) => {
+      if (aborted !== undefined || !line.startsWith('Stopping pod')) return;
+      signal('SIGSTOP');
+      aborted = site.admin.run(`${command} --abort`).finally(() => signal('SIGCONT'));
+    });
+    expect(await aborted).toMatchObject({ code: 0, output: expect.stringContaining('Restored the reclaim policy') });
+    expect(output).toContain(`Pod ${pod} was not replaced.`);
+    await site.expectWhole(pod);
+    expect(await new Guard(scene).kubectl('get', `pv/${volumeName}`)).toContain('Delete');
+
+    await killAfter(['Removed member'], stage);
+    await site.admin.until(`${command} --abort`, 1, /cannot rejoin with that data.*To finish it/s);
+    expect(await isHeld(scene).catch(() => false)).toBe(false);
+  });
+}
+
+export async function killedBeforeVoterFails(scene: Scene): Promise<void> {
+  await interrupted(scene, async (stage) => {
+    const { site, command, writes } = stage;
+    await killAfter(['Stopping pod'], stage);
+    await site.volumes.agent.killAndStayDown(site.store.pod(otherVoter));
+    const { output } = await site.admin.confirm(command);
+    expect(output).toContain(`Released pod ${pod}, which restarts on its old volume.`);
+    expect(output).not.toContain('holds Lease');
+    await writes.more(20);
+    site.volumes.agent.release(site.store.pod(otherVoter));
+    await site.expectWhole(pod);
+  });
+}
+
 async function killAfter(lastSteps: readonly Step[], { site, command }: Stage): Promise<string> {
   const { code, output } = await site.admin.confirm(command, (line, signal) => {
     if (lastSteps.some((step) => line.startsWith(step))) signal('SIGKILL');

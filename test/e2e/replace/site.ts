@@ -16,6 +16,7 @@ import type { Healthy, Scene } from '../harness/scene.ts';
 import type { Store, StoreOptions } from '../harness/store.ts';
 import { userEnvironment } from '../plugin/shell.ts';
 import { pluginOf } from '../restart/admin.ts';
+import { createClass } from './local-storage.ts';
 import { Volumes } from './volumes.ts';
 
 const guide = 'docs/guides/replace-member.md';
@@ -132,6 +133,7 @@ export class Site {
 
   /** Recreates the StatefulSet with another storage class, as the guide says. */
   async changeStorageClass(): Promise<void> {
+    await createClass(this.scene, 'fast', 'disks.example.com');
     await pasteSection(this.scene, guide, 'Move to another storage class');
   }
 

@@ -62,6 +62,15 @@ interface Claim extends KubeObject {
   readonly spec: { readonly storageClassName?: string; readonly volumeName?: string };
 }
 
+interface BoundVolume extends KubeObject {
+  readonly spec: { readonly local?: { readonly path: string } };
+}
+
+/** The folder of every `local` volume with this path. */
+export function localFolder(run: RunFolder, path: string): string {
+  return run.folder('local', path);
+}
+
 /**
  * A recreated PVC is a new, empty disk, so its folder is named after its UID. A PVC with a storage class instead uses
  * the folder of its bound volume, for as long as that exists.
@@ -71,7 +80,8 @@ async function claimFolder(kube: KubeClient, run: RunFolder, namespace: string, 
   const { storageClassName, volumeName } = claim.spec;
   if (storageClassName === undefined) return run.folder('claims', namespace, `${name}-${claim.metadata.uid}`);
   if (volumeName === undefined) throw new Error(`claim ${name} is not bound`);
-  const volume = await kube.get({ apiVersion: 'v1', kind: 'PersistentVolume', name: volumeName });
+  const volume = await kube.get<BoundVolume>({ apiVersion: 'v1', kind: 'PersistentVolume', name: volumeName });
+  if (volume.spec.local) return localFolder(run, volume.spec.local.path);
   return run.folder('volumes', `${volumeName}-${volume.metadata.uid}`);
 }
 

@@ -1,4 +1,5 @@
 import { dataPathsOf, mountAt } from '../../../controller/observe/data-location.ts';
+import type * as k8s from '../../../kube/models.ts';
 import { persistentVolumeClaims, persistentVolumes, statefulSets } from '../../../kube/resource.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
 import { configuredDataDirectory } from '../../discover/data-directory.ts';
@@ -6,6 +7,8 @@ import type { Workload } from '../../discover/workloads.ts';
 import { at, Forbidden, listAt, textAt } from '../../kube/api.ts';
 import type { Api } from '../../kube/api.ts';
 import type { Pod } from '../../kube/snapshot.ts';
+import { classNameOf, readNextVolume } from './next-volume.ts';
+import type { NextVolume } from './next-volume.ts';
 
 export interface Volumes {
   /** The existing PVCs with the store's data. None for a pod that keeps it on an `emptyDir`. */
@@ -14,7 +17,7 @@ export interface Volumes {
   readonly others: readonly string[];
   /** Why old data cannot be kept as a backup. */
   readonly unkept: readonly string[];
-  /** Why deleting PVCs may not give the pod an empty data directory. */
+  /** Why deleting PVCs may not give the pod an empty data directory that fits. */
   readonly problem?: string;
 }
 
@@ -29,6 +32,10 @@ export interface DataPvc {
   readonly unkept?: string;
   /** The storage class of its successor, if that is another. */
   readonly nextClass?: string;
+  /** The PVC that the StatefulSet controller will create. */
+  readonly successor: k8s.ClaimTemplate;
+  /** Absent if no volume fits. */
+  readonly next?: NextVolume;
 }
 
 export interface KeptVolume {
@@ -40,12 +47,13 @@ export interface KeptVolume {
 
 const unknown = { data: [], others: [], unkept: [] };
 
-/** With `only`, a PVC that has another UID is left out. */
+/** With `only`, a PVC that has another UID is left out. With `volumeFits`, the user vouches for the new volumes. */
 export async function readVolumes(
   api: Api,
   workload: Workload,
   { name: pod, hasNeverRun }: Pod,
   only?: readonly string[],
+  volumeFits = false,
 ): Promise<Volumes> {
   const { set } = workload;
   const { namespace } = set;
@@ -53,11 +61,8 @@ export async function readVolumes(
   if (typeof holders === 'string') return { ...unknown, problem: holders };
   const claims = holders.filter((name) => set.claims.includes(name));
   const templates = listAt(await api.find(statefulSets, set), 'spec', 'volumeClaimTemplates');
-  const specOf = (claim: string) =>
-    at(
-      templates.find((each) => textAt(each, 'metadata', 'name') === claim),
-      'spec',
-    );
+  const templateOf = (claim: string) => templates.find((each) => textAt(each, 'metadata', 'name') === claim);
+  const specOf = (claim: string) => at(templateOf(claim), 'spec');
   const seeded = claims.find(
     (claim) => (at(specOf(claim), 'dataSource') ?? at(specOf(claim), 'dataSourceRef')) !== undefined,
   );
@@ -67,25 +72,50 @@ export async function readVolumes(
       problem: `The volumeClaimTemplate ${seeded} has a data source, so a new PVC is not empty.`,
     };
 
-  const reads = claims.map(async (claim): Promise<readonly DataPvc[]> => {
+  const data: DataPvc[] = [];
+  const problems: string[] = [];
+  for (const claim of claims) {
     const name = `${claim}-${pod}`;
     const pvc = await api.find(persistentVolumeClaims, { namespace, name });
-    if (!pvc || only?.includes(pvc.metadata.uid) === false) return [];
-    const nextClass = textAt(specOf(claim), 'storageClassName');
-    const isMove = nextClass !== undefined && nextClass !== textAt(pvc, 'spec', 'storageClassName');
-    const { uid, resourceVersion, deletionTimestamp } = pvc.metadata;
-    const bound = await boundVolume(api, textAt(pvc, 'spec', 'volumeName'));
-    const isDeleting = deletionTimestamp !== undefined;
-    return [{ name, uid, resourceVersion, isDeleting, ...bound, ...(isMove && { nextClass }) }];
-  });
+    if (!pvc || only?.includes(pvc.metadata.uid) === false) continue;
+    const successor = { metadata: { ...templateOf(claim)?.metadata, namespace, name }, spec: specOf(claim) };
+    const { object: oldVolume, ...bound } = await boundVolume(api, textAt(pvc, 'spec', 'volumeName'));
+    const old = { ...describePvc(pvc, successor), ...bound };
+    const taken = data.flatMap(({ next }) => (next?.kind === 'spare' ? next.volume : []));
+    if (volumeFits) data.push({ ...old, next: { kind: 'stated' } });
+    else {
+      const next = await readNextVolume(api, { claim: successor, oldClaim: pvc, oldVolume, taken });
+      // Once the pod has stopped and its PVC is deleted, a refusal would only keep it from getting a volume later.
+      if (next.kind === 'unfit' && !(only && old.isDeleting)) problems.push(`${next.problem} ${vouching}`);
+      data.push(next.kind === 'unfit' ? old : withNext(old, next));
+    }
+  }
   const others = pvcsOf({ ...set, claims: set.claims.filter((claim) => !claims.includes(claim)) }, pod);
-  const data = (await Promise.all(reads)).flat();
   const emptyDirs = hasNeverRun ? [] : holders.filter((name) => !claims.includes(name));
   const unkept = [
     ...emptyDirs.map((name) => `Volume ${name} is an emptyDir, so it cannot be kept as a backup.`),
     ...data.flatMap((pvc) => pvc.unkept ?? []),
   ];
-  return { data, others, unkept };
+  const [problem] = problems;
+  return { data, others, unkept, ...(problem !== undefined && { problem }) };
+}
+
+const vouching = 'If you know that the pod gets an empty volume that fits, pass --volume-fits.';
+
+function describePvc(pvc: k8s.PersistentVolumeClaim, successor: k8s.ClaimTemplate): DataPvc {
+  const { name, uid, resourceVersion, deletionTimestamp } = pvc.metadata;
+  const nextClass = classNameOf(successor);
+  const isMove = nextClass !== undefined && nextClass !== classNameOf(pvc);
+  const isDeleting = deletionTimestamp !== undefined;
+  return { name, uid, resourceVersion, isDeleting, successor, ...(isMove && { nextClass }) };
+}
+
+/** A retained disk is not offered again, so the only one that fits cannot be kept. */
+function withNext(pvc: DataPvc, next: NextVolume): DataPvc {
+  if (next.kind !== 'oldDisk') return { ...pvc, next };
+  const { volume: _, ...rest } = pvc;
+  const unkept = `No disk is spare, so PersistentVolume ${next.volume} is erased and used again. To keep it as a backup, add a disk.`;
+  return { ...rest, next, unkept };
 }
 
 /** The volumes with the data and the WAL, or why Kubernetes may not give the pod empty ones. */
@@ -106,17 +136,21 @@ function dataVolumesOf(
   return volumes;
 }
 
-async function boundVolume(api: Api, name: string | undefined): Promise<Pick<DataPvc, 'volume' | 'unkept'>> {
+async function boundVolume(
+  api: Api,
+  name: string | undefined,
+): Promise<Pick<DataPvc, 'volume' | 'unkept'> & { readonly object?: k8s.PersistentVolume }> {
   if (name === undefined) return {};
   const unkept = (verb: string) => `You may not ${verb} PersistentVolume ${name}, so it cannot be kept as a backup.`;
   try {
     const found = await api.find(persistentVolumes, { name });
     if (!found) return {};
     if (found.metadata.deletionTimestamp !== undefined)
-      return { unkept: `PersistentVolume ${name} is being deleted, so it cannot be kept as a backup.` };
+      return { object: found, unkept: `PersistentVolume ${name} is being deleted, so it cannot be kept as a backup.` };
     const policy = textAt(found, 'spec', 'persistentVolumeReclaimPolicy') ?? 'Delete';
     const mayKeep = policy === 'Retain' || (await api.allows({ verb: 'patch', resource: persistentVolumes, name }));
-    return mayKeep ? { volume: { name, uid: found.metadata.uid, policy } } : { unkept: unkept('patch') };
+    const kept = mayKeep ? { volume: { name, uid: found.metadata.uid, policy } } : { unkept: unkept('patch') };
+    return { ...kept, object: found };
   } catch (error) {
     if (error instanceof Forbidden) return { unkept: unkept('get') };
     throw error;

@@ -11,7 +11,7 @@ import { deleteGuarded } from '../../operation/guarded-deletion.ts';
 import { maxAge } from '../../operation/pace.ts';
 import type { Poll, Store } from '../../operation/store.ts';
 import { setHold } from '../hold.ts';
-import { retainVolume } from './kept-volumes.ts';
+import { retainVolume } from '../end/kept-volumes.ts';
 import type { Action } from './steps.ts';
 
 /** `sent` is no proof that a change has taken effect. Only the next poll shows that. `unknown` may take effect later. */

@@ -24,8 +24,21 @@ export class Journal {
 
   /** The record counts only once the Lease has it, so that no step rests on one that the next run would lack. */
   async save(record: ReplacementRecord): Promise<void> {
-    const records = new Map(this.#records).set(record.pod, record);
-    for (const lease of this.#leases.filter((each) => isOf(each, record.pod)))
+    await this.#store(record.pod, new Map(this.#records).set(record.pod, record));
+  }
+
+  async forget(pod: string): Promise<void> {
+    await this.#store(pod, new Map([...this.#records].filter(([name]) => name !== pod)));
+  }
+
+  /** Whether another command has taken a Lease. False if that cannot be read. */
+  async isSuperseded(): Promise<boolean> {
+    const lost = await Promise.all(this.#leases.map(async (lease) => lease.isLost().catch(() => false)));
+    return lost.includes(true);
+  }
+
+  async #store(pod: string, records: ReadonlyMap<string, ReplacementRecord>): Promise<void> {
+    for (const lease of this.#leases.filter((each) => isOf(each, pod)))
       await lease.recordReplacements(jsonFor(lease, [...records.values()]));
     this.#records = records;
   }

@@ -131,7 +131,13 @@ async function preparePod(pod: string, record: ReplacementRecord | undefined, in
   const isSamePlan = record?.podUid === subject.pod.uid && plan.losses.every((loss) => record.losses.includes(loss));
   return {
     ...known,
-    notes: [...held, ...plan.notes, describeSteps(plan, subject)],
+    notes: [
+      ...held,
+      ...healthNotes(subject),
+      ...plan.notes,
+      describeSteps(plan, subject),
+      describeReturn(plan, subject),
+    ],
     losses: [...plan.losses, ...plan.unkept],
     ids: isSamePlan ? [...ids, plan.id] : [plan.id],
     removesMember: plan.procedure.removal !== undefined,
@@ -147,6 +153,30 @@ function describeSteps({ procedure: { removal } }: Plan, { pod, volumes }: Subje
     'let Kubernetes recreate the pod',
   ];
   return `Steps: ${steps.filter((each) => each !== false).join(', ')}.`;
+}
+
+/** A mistyped ordinal must not look like the broken pod. */
+function healthNotes({ pod, isLive }: Subject): readonly string[] {
+  return isLive && pod.ready === true ? [`Pod ${pod.name} is healthy now: it is Ready and a live member.`] : [];
+}
+
+function describeReturn({ procedure: { removal, learner } }: Plan, { pod, volumes, record }: Subject): string {
+  const survivesStop = volumes.data.length > 0 && volumes.data.every(({ isDeleting }) => !isDeleting);
+  const isRemoved = record?.member !== undefined && removal === undefined;
+  if (isRemoved || record?.changesMembers === true || (pod.terminating && !survivesStop))
+    return 'The point of no return has passed.';
+  const at = (point: string) => `The point of no return is ${point}. Until then, --abort undoes everything.`;
+  if (!survivesStop) return at('the stop of the pod');
+  if (removal !== undefined) return at('the removal of the member');
+  return at(learner === undefined ? 'the deletion of the PVC' : 'the addition of the learner');
+}
+
+/** The live pods that an earlier run has stopped, and that a store without a leader may need back at once. */
+export function neededPods({ plans, poll }: Preparation): readonly string[] {
+  const { state, raft } = poll.cluster.context;
+  const mayBeMember = ({ members }: Subject) => members.length > 0 || raft.configuration.length === 0;
+  if (state.leader) return [];
+  return plans.flatMap(({ pod, subject }) => (subject?.wasStopped === true && mayBeMember(subject) ? pod : []));
 }
 
 /** Why the run must not start. One that follows an unfinished run starts anyway, because only it can roll that back. */

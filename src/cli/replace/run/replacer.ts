@@ -10,6 +10,8 @@ import type { OperationLease } from '../../operation/lease.ts';
 import { readOperator } from '../../operation/operator-facts.ts';
 import { maxAge, maxTransfers, pollInterval, usualWait } from '../../operation/pace.ts';
 import type { Poll, Store } from '../../operation/store.ts';
+import { requireNewStorage } from '../end/kept-volumes.ts';
+import { rollBack } from '../end/rollback.ts';
 import { requireConsent } from '../plan/consent.ts';
 import type { Consent } from '../plan/consent.ts';
 import { holdFinalizer } from '../hold.ts';
@@ -22,7 +24,6 @@ import { execute } from './execute.ts';
 import { Journal } from './journal.ts';
 import { nextFor } from './next.ts';
 import type { Next } from './next.ts';
-import { rollBack } from './rollback.ts';
 import type { Action } from './steps.ts';
 import { Waiting } from './waiting.ts';
 
@@ -78,20 +79,22 @@ export class Replacer {
     return this.#options.session.clock.now().monotonic < this.#quietUntil;
   }
 
-  get keptVolumes(): readonly string[] {
-    return [...this.replaced].flatMap((pod) => this.#journal.records.get(pod)?.volumes ?? []);
+  get recordsOfReplaced(): readonly ReplacementRecord[] {
+    return [...this.replaced].flatMap((pod) => this.#journal.records.get(pod) ?? []);
   }
 
-  /** Returns once every pod is back. If it throws, it has undone what can be undone. */
-  async run(): Promise<void> {
+  /** Returns once every pod is back, or another command has taken over. If it throws, it has undone what can be undone. */
+  async run(): Promise<'finished' | 'superseded'> {
     const { pods } = this.#options.request;
     try {
       for (const pod of pods) await this.#replace(pod);
     } catch (error) {
+      if (await this.#journal.isSuperseded()) return 'superseded';
       for (const pod of pods) await this.#rollBack(pod);
       throw error;
     }
     this.#finished = pods;
+    return 'finished';
   }
 
   /** Keeps the Leases while a request may still take effect. The next run then waits until they expire. */
@@ -126,7 +129,9 @@ export class Replacer {
     const next = await nextFor(turn, { session, poll, inspection, request, records, isOverdue });
     const { pod, step, old, isJoining } = next;
     if (old) this.#observe(old.subject);
+    const record = records.get(pod);
     if (isJoining) this.replaced.add(pod);
+    if (isJoining && record) await requireNewStorage(session.api, record);
     const isLast = pod === request.pods.at(-1) && !managesLearner(workloadOf(pod, inspection).set, poll.operator);
     if (step === undefined || (isJoining && isLast && !waits)) return 'done';
     if (step.kind === 'NeedsUser') return this.#waiting.blockedBy(new Refusal(step.message), userPatience);

@@ -69,12 +69,16 @@ function recordFor(subject: Subject, plan: Plan): Omit<ReplacementRecord, 'updat
   const { pod, members, volumes, record } = subject;
   const member = plan.procedure.removal ?? record?.member;
   const peerUrl = members[0]?.peerUrl ?? record?.peerUrl ?? plan.procedure.learner;
-  const kept = volumes.data.flatMap(({ volume }) => volume?.name ?? []);
+  const kept = volumes.data.flatMap(({ volume }) => volume ?? []);
+  const { removal, learner } = plan.procedure;
+  const isChangeNext = subject.hasStopped && !subject.isLive && (removal ?? learner) !== undefined;
   return {
     pod: pod.name,
     podUid: pod.uid,
     pvcUids: pod.terminating && record?.podUid === pod.uid ? record.pvcUids : volumes.data.map(({ uid }) => uid),
-    volumes: [...new Set([...(record?.volumes ?? []), ...kept])],
+    volumes: [...new Set([...(record?.volumes ?? []), ...kept.map(({ name }) => name)])],
+    volumeUids: { ...record?.volumeUids, ...Object.fromEntries(kept.map(({ name, uid }) => [name, uid])) },
+    changesMembers: isChangeNext || record?.changesMembers === true || member !== removal,
     ...(member !== undefined && { member }),
     ...(peerUrl !== undefined && { peerUrl }),
     role: record?.role ?? roleOf(subject),

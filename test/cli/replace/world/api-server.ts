@@ -1,6 +1,6 @@
 import { allowDeletionKey } from '../../../../src/api/deletion-guard.ts';
 import { Forbidden } from '../../../../src/cli/kube/api.ts';
-import type { Permission } from '../../../../src/cli/kube/api.ts';
+import type { DryRun, Permission } from '../../../../src/cli/kube/api.ts';
 import { KubeError } from '../../../../src/kube/kube-error.ts';
 import { pods } from '../../../../src/kube/resource.ts';
 import type { Resource } from '../../../../src/kube/resource.ts';
@@ -21,6 +21,8 @@ export type Writer = <T>(name: string, write: () => T) => T;
 export class ApiServer {
   /** Such as `patch persistentvolumes`. */
   readonly forbidden = new Set<string>();
+  /** The message with which admission refuses a dry run, by verb and resource. */
+  readonly denied = new Map<string, string>();
   readonly #state: State;
   readonly #write: Writer;
 
@@ -87,6 +89,12 @@ export class ApiServer {
       if (resource.plural === 'leases') drop(this.#state, 'leases', key.name);
       else markDeleted(this.#state, object, key.gracePeriodSeconds);
     });
+  }
+
+  async dryRun(write: DryRun): Promise<void> {
+    const denial = this.denied.get(`${write.verb} ${write.resource.plural}`);
+    if (denial !== undefined) throw new Forbidden(write, denial);
+    if (write.verb === 'create') throw new KubeError('alreadyExists', 'exists', { status: 409 });
   }
 
   async evict(key: Key): Promise<void> {

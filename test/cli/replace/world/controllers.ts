@@ -73,9 +73,16 @@ export class Controllers {
     const name = `data-${pod}`;
     if (state.setup.hasEmptyDir === true || this.#find('persistentvolumeclaims', name)) return;
     const volumeName = state.cluster.members.length === 0 ? `pv-${pod}` : `pv-${++state.serial}`;
-    const spec = { persistentVolumeReclaimPolicy: 'Delete', claimRef: { name }, capacity: { storage: '1Gi' } };
-    store(state, 'persistentvolumes', volumeName, { spec });
-    store(state, 'persistentvolumeclaims', name, { spec: { volumeName } });
+    const { uid } = store(state, 'persistentvolumeclaims', name, { spec: { volumeName } }).metadata;
+    store(state, 'persistentvolumes', volumeName, {
+      metadata: { annotations: { 'pv.kubernetes.io/provisioned-by': 'disks.example.com' } },
+      spec: {
+        persistentVolumeReclaimPolicy: 'Delete',
+        claimRef: { namespace: 'demo', name, uid },
+        capacity: { storage: '1Gi' },
+        hostPath: { path: `/disks/${volumeName}` },
+      },
+    });
     state.disks[volumeName] = { writes: 0 };
     if (volumeName !== `pv-${pod}`) state.newVolumes.push(pod);
   }

@@ -35,11 +35,14 @@ export const replacementCommands = {
     const reserve = kubectl`patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
     return `${reserve} && ${sh`echo ${object}`} | ${kubectl`create -n ${namespace} -f -`}`;
   }),
-  // The provisioner then deletes a released volume and its data.
-  ReclaimKeptVolume: local<{ readonly volume: string }>('MayLoseData', ({ volume }, { kubectl }) => {
-    const patch = JSON.stringify({ spec: { persistentVolumeReclaimPolicy: 'Delete' } });
-    return kubectl`patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
-  }),
+  // The provisioner then deletes a released volume and its data. A static one reuses the name.
+  ReclaimKeptVolume: local<{ readonly volume: string; readonly uid: string }>(
+    'MayLoseData',
+    ({ volume, uid }, { kubectl }) => {
+      const patch = JSON.stringify({ metadata: { uid }, spec: { persistentVolumeReclaimPolicy: 'Delete' } });
+      return kubectl`patch pv ${volume} --field-manager=${manualManager} -p ${patch}`;
+    },
+  ),
   DeleteKeptVolume: local<{ readonly volume: string }>(
     'MayLoseData',
     ({ volume }, { kubectl }) => kubectl`delete pv ${volume}`,

@@ -1,8 +1,8 @@
 import { allowDeletionKey } from '../../../api/deletion-guard.ts';
-import { KubeError } from '../../../kube/kube-error.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { persistentVolumeClaims } from '../../../kube/resource.ts';
 import type { Api } from '../../kube/api.ts';
+import { retryConflicts } from '../../operation/conflicts.ts';
 import { removeOverride } from '../../operation/guarded-deletion.ts';
 import { findPod, isHeld, setHold } from '../hold.ts';
 import type { ReplacementRecord } from '../record.ts';
@@ -20,21 +20,12 @@ export interface Unfinished {
 
 type Result = 'untouched' | 'released' | 'stopped';
 
-/** The kubelet updates a pod several times while it stops. */
-const maxAttempts = 5;
-
 /**
  * Removes what an unfinished replacement has left on a pod and its PVCs. A stopped pod is released only if it can return with
  * its data and its vote, because an empty pod must not start unless a quorum is verified.
  */
 export async function rollBack(api: Api, unfinished: Unfinished): Promise<Result> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await tryRollBack(api, unfinished);
-    } catch (error) {
-      if (!(error instanceof KubeError) || error.status !== 409 || attempt === maxAttempts) throw error;
-    }
-  }
+  return retryConflicts(async () => tryRollBack(api, unfinished));
 }
 
 async function tryRollBack(

@@ -1,0 +1,25 @@
+import { sentences } from '../../api/advice/text.ts';
+import type { Verdict } from '../io/outcome.ts';
+import type { Session } from '../kube/session.ts';
+import { abort } from '../replace/end/abort.ts';
+import { requestStep } from '../replace/request.ts';
+import type { Request } from '../replace/request.ts';
+
+/** `replace --abort`. Whatever remains is a finding. */
+export async function replaceAbort(session: Session, request: Request): Promise<Verdict> {
+  const { terminal, output, namespace } = session;
+  const notes: string[] = [];
+  const unfinished: string[] = [];
+  for (const pod of request.pods) {
+    const result = await abort(session, pod);
+    notes.push(...result.notes);
+    if (!output) terminal.print(result.notes);
+    if (!result.isOver) unfinished.push(pod);
+  }
+  const verdict = unfinished.length > 0 ? 'findings' : 'healthy';
+  const next = requestStep(namespace, { ...request, pods: unfinished }, { lead: 'To finish it, run' });
+  const message = verdict === 'healthy' ? 'Done.' : sentences('The replacement cannot be undone completely.', next);
+  if (output) terminal.printData({ notes, unfinished, verdict, message }, output);
+  else terminal.print([{ text: message, tone: verdict }]);
+  return verdict;
+}

@@ -1,0 +1,57 @@
+/** Sends the writes of a replacement as dry runs, so that no admission rule refuses one after the pod has stopped. */
+import { evidence, text } from '../../../api/advice/text.ts';
+import { allowDeletionKey } from '../../../api/deletion-guard.ts';
+import { KubeError } from '../../../kube/kube-error.ts';
+import { persistentVolumeClaims, persistentVolumes, pods } from '../../../kube/resource.ts';
+import { Refusal } from '../../io/outcome.ts';
+import { describePermission, Forbidden } from '../../kube/api.ts';
+import type { Api, DryRun } from '../../kube/api.ts';
+import { isGuardDenial } from '../../operation/guarded-deletion.ts';
+import { holdFinalizer } from '../hold.ts';
+import type { Subject } from '../read/subject.ts';
+
+/** Returns what could not be checked. Throws `Refusal` if the API server would refuse a write. */
+export async function sendDryRuns(api: Api, subject: Subject): Promise<readonly string[]> {
+  const gaps = await Promise.all(writesFor(subject).map(async (write) => send(api, write)));
+  return [...new Set(gaps)].filter((gap) => gap !== undefined).map((gap) => `Not checked: ${gap}`);
+}
+
+function writesFor({ pod: { namespace, name, terminating }, object, volumes }: Subject): readonly DryRun[] {
+  const finalizers = [...(object.metadata.finalizers ?? []), holdFinalizer];
+  const writes: DryRun[] = [{ verb: 'delete', resource: pods, namespace, name }];
+  if (!terminating) writes.push({ verb: 'patch', resource: pods, namespace, name, body: { metadata: { finalizers } } });
+  for (const { name: pvc, volume, successor } of volumes.data) {
+    const target = { resource: persistentVolumeClaims, namespace };
+    writes.push({ ...target, verb: 'delete', name: pvc }, { ...target, verb: 'create', body: successor });
+    if (!volume || volume.policy === 'Retain') continue;
+    const body = { spec: { persistentVolumeReclaimPolicy: 'Retain' } };
+    writes.push({ verb: 'patch', resource: persistentVolumes, name: volume.name, body });
+  }
+  return writes;
+}
+
+async function send(api: Api, write: DryRun): Promise<string | undefined> {
+  const { body: _, ...permission } = write;
+  // The StatefulSet controller creates the PVC, so the user need not be allowed to.
+  if (write.verb === 'create' && !(await api.allows(permission)))
+    return `whether the new PVC is admitted. Missing permission: ${describePermission(permission)}.`;
+  try {
+    await api.dryRun(write);
+    return undefined;
+  } catch (error) {
+    // Admission comes before the check that the name is taken.
+    if (error instanceof KubeError && error.status === 409) return undefined;
+    if (write.verb === 'delete' && isGuardDenial(error)) {
+      await send(api, { ...write, verb: 'patch', body: { metadata: { annotations: { [allowDeletionKey]: 'true' } } } });
+      return 'whether any rule besides the deletion guard refuses a deletion.';
+    }
+    if (!isDenial(error)) throw error;
+    if (error.message.includes('exceeded quota')) return 'the storage quota, which still counts the old PVC.';
+    const cause = evidence('the API server', error.message);
+    throw new Refusal(text`Nothing was changed, because a dry run failed: ${describePermission(permission)}. ${cause}`);
+  }
+}
+
+function isDenial(error: unknown): error is Error {
+  return error instanceof Forbidden || (error instanceof KubeError && [400, 422].includes(error.status ?? 0));
+}

@@ -1,0 +1,75 @@
+/** What `replace` checks about the old and the new volume. */
+import { expect } from '@jest/globals';
+
+import { Guard } from '../disruption/guarded.ts';
+import { ids } from '../harness/scene.ts';
+import type { Scene } from '../harness/scene.ts';
+import { underWrites } from './etcd.ts';
+import { reusedDirectories, staticDisks } from './local-storage.ts';
+import { expectNothingLeft, Site } from './site.ts';
+
+export const storageCases = [
+  ['etcd', 'static disks, without and with a spare one', onStaticDisks],
+  ['etcd', 'a provisioner that reuses the directory', inReusedDirectory],
+  ['etcd', 'refused for a limit, a size and a class', unfitVolumes],
+] as const;
+
+const command = 'kubectl raft replace arc --pod=arc-1';
+
+async function start(scene: Scene): Promise<Site> {
+  return Site.start(scene, { options: { etcd: { storageClass: scene.namespace } } });
+}
+
+async function onStaticDisks(scene: Scene): Promise<void> {
+  const addDisk = await staticDisks(scene, 3);
+  const site = await start(scene);
+  const { admin, volumes } = site;
+  await underWrites(site, async () => {
+    const { volumeName } = (await volumes.pvcOf('arc-1')).spec;
+    await site.expectRefused('arc-1', /No disk is spare/);
+    expect(await admin.replace(`${command} --accept-data-loss`)).not.toMatch(/old data is on|To delete it/);
+    expect((await volumes.pvcOf('arc-1')).spec).toMatchObject({ volumeName });
+    await site.expectWhole('arc-1');
+
+    addDisk();
+    const output = await site.replace('arc-1', command);
+    const cleanup = String(/To delete it, run:\n(.+)/.exec(output)?.[1]);
+    expect(await admin.run(cleanup)).toMatchObject({ code: 0 });
+    // The disk is offered again under its name, and the command no longer applies to it.
+    await admin.until(cleanup, 1, /uid/i);
+    await site.expectWhole('arc-1');
+  });
+}
+
+async function inReusedDirectory(scene: Scene): Promise<void> {
+  await reusedDirectories(scene);
+  const site = await start(scene);
+  await underWrites(site, async () => {
+    const { code, output } = await site.admin.confirm(command);
+    expect([code, output]).toEqual([1, expect.stringContaining('did not get an empty volume')]);
+    expect(output).toContain('holds the live data');
+    expect(output).not.toMatch(/To delete it|old data is on/);
+
+    await site.changeStorageClass();
+    await site.replace('arc-1', `${command} --start-over`);
+    await site.expectWhole('arc-1');
+  });
+}
+
+async function unfitVolumes(scene: Scene): Promise<void> {
+  const { suite, namespace } = scene;
+  await reusedDirectories(scene);
+  const { admin, store } = await start(scene);
+  const guard = new Guard(scene);
+  const pods = store.uidsOf(ids(3));
+  await admin.until(`${command} --dry-run`, 0, /Dry run/);
+  const spec = { limits: [{ type: 'PersistentVolumeClaim', min: { storage: '2Gi' } }] };
+  await suite.bed.kube.apply([{ apiVersion: 'v1', kind: 'LimitRange', metadata: { namespace, name: 'pvcs' }, spec }]);
+  await admin.until(`${command} --dry-run`, 1, /a dry run failed.*minimum storage/s);
+  await guard.kubectl('patch', 'pvc/data-arc-1', '-p', '{"spec":{"resources":{"requests":{"storage":"20Gi"}}}}');
+  await admin.until(`${command} --yes`, 2, /has 20Gi.*only 1Gi/s);
+  await guard.kubectl('delete', 'storageclass', namespace);
+  await admin.until('kubectl raft replace arc --pod=arc-2 --yes', 2, /Storage class \S+ does not exist/);
+  expect(store.uidsOf(ids(3))).toEqual(pods);
+  await expectNothingLeft(scene);
+}
