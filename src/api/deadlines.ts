@@ -11,6 +11,11 @@ export const waitKinds = {
   Evacuation: { after: 10 * minute, from: 'the last stream that moved', result: '`Stalled`' },
   Scaling: { after: 10 * minute, from: 'the last step, or the progress of what it waits for', result: '`Stalled`' },
   Rollout: { after: 10 * minute, from: 'the last replaced pod, or the end of its grace period', result: '`Stalled`' },
+  Replacement: {
+    after: 10 * minute,
+    from: 'the last hold or release of a pod, or the end of its grace period',
+    result: '`Stalled`',
+  },
 } as const;
 
 export type WaitKind = keyof typeof waitKinds;
@@ -39,8 +44,8 @@ const noWait = [] as const;
 /** What bounds each reason. A deadline belongs to the work, so a change from one reason to another does not restart it. */
 export const deadlines: Readonly<Record<Reason, readonly Deadline[]>> = {
   SetNotObserved: ['PodDeletion', 'Removal'],
-  PodPresent: ['PodDeletion'],
-  PodTerminating: ['PodDeletion'],
+  PodPresent: ['PodDeletion', 'Replacement'],
+  PodTerminating: ['PodDeletion', 'Replacement'],
   Settling: ['Removal'],
   Queued: ['Removal'],
   BudgetSpent: ['Removal'],
@@ -72,7 +77,7 @@ export const deadlines: Readonly<Record<Reason, readonly Deadline[]>> = {
   LeaderUnmanaged: ['RaftClusterStateUnknown'],
   TargetMissing: ['RaftClusterStateUnknown'],
   NoPodReady: ['RaftClusterNoPodReady'],
-  MemberMissing: ['RaftClusterMemberMissing'],
+  MemberMissing: ['Replacement', 'RaftClusterMemberMissing'],
   MayHaveLostDisk: ['RaftClusterMayHaveLostDisk'],
   VoterNotLive: ['RaftClusterVoterNotLive'],
   Suspended: ['RaftClusterSuspended'],

@@ -53,14 +53,14 @@ const texts = {
     remedy: 'If this persists, check that kube-controller-manager is running and can reach the API server.',
   },
   PodPresent: {
-    meaning: 'The pod was scaled away but still exists.',
+    meaning: 'The pod was scaled away, or is being replaced, but still exists.',
     remedy:
-      'If the pod is not deleted, check the StatefulSet controller. Delete a pod that the StatefulSet does not own ' +
-      'manually.',
+      'If the pod is not deleted, check the StatefulSet controller. Delete a pod that the StatefulSet does not own manually.',
   },
   PodTerminating: {
     meaning: 'The pod is terminating, so its process may still be running.',
-    remedy: 'If its node is permanently lost, delete the Node object or force-delete the pod.',
+    remedy:
+      'If its node is permanently lost, delete the Node object or force-delete the pod. If a replacement holds it, continue or abort that.',
   },
   Protected: {
     meaning:
@@ -201,7 +201,7 @@ const texts = {
   },
   MemberMissing: {
     meaning:
-      'A desired pod is not in the Raft configuration, although it should be a member by now, or it cannot start.',
+      'A desired pod is not in the Raft configuration, although it should be a member by now, or it cannot start. After a replacement, it can also be a learner that is not promoted yet.',
     remedy:
       'Check the logs of the pod in the message. Pods must join on their own, unless spec.scaling.addMembers lets ' +
       'the operator add them (etcd only).',

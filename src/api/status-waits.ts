@@ -11,7 +11,9 @@ const wait = z.object({
     .min(1)
     .max(64)
     .meta({ description: `One of ${Object.keys(waitKinds).join(', ')}.` }),
-  member: memberId.optional().meta({ description: 'ID of the member, if the work concerns one.' }),
+  member: memberId
+    .optional()
+    .meta({ description: 'ID of the member, if the work concerns one. For a replacement, the name of its pod.' }),
   since: time.meta({ description: 'When the work was first observed.' }),
   deadline: time.meta({ description: 'When the work is overdue, unless it makes progress.' }),
   goal: message.optional().meta({ description: 'Identifies what was requested. A new goal gets a new deadline.' }),

@@ -1602,7 +1602,7 @@ spec:
                 waits:
                   description: Unfinished work and its deadlines ({{ include "docs" . }}/reference/deadlines.md). No removal depends on it.
                   type: array
-                  maxItems: 135
+                  maxItems: 136
                   items:
                     type: object
                     required:
@@ -1611,12 +1611,12 @@ spec:
                       - deadline
                     properties:
                       kind:
-                        description: One of Start, PodDeletion, Removal, Request, Evacuation, Scaling, Rollout.
+                        description: One of Start, PodDeletion, Removal, Request, Evacuation, Scaling, Rollout, Replacement.
                         type: string
                         minLength: 1
                         maxLength: 64
                       member:
-                        description: ID of the member, if the work concerns one.
+                        description: ID of the member, if the work concerns one. For a replacement, the name of its pod.
                         type: string
                         minLength: 1
                         maxLength: 256

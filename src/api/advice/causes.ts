@@ -16,6 +16,7 @@ const memberCauses = [
   'ReplicaNotCurrent',
   'MessagesMissing',
   'TooFewPods',
+  'ReplacementUnfinished',
 ] as const;
 
 /** The same for the disruption guard. */

@@ -10,6 +10,7 @@ import type { StoredFinding } from '../status-findings.ts';
 export type FindingSource =
   | 'Status'
   | 'Volume'
+  | 'Replacement'
   | 'Container'
   | 'Network'
   | 'QuorumLost'

@@ -11,6 +11,7 @@ const order: readonly string[] = [
   'Status',
   // A warning about a volume comes before any advice to restart its pod.
   'Volume',
+  'Replacement',
   'Container',
   'Network',
   // Only a verified loss of quorum matters more to clients than an alarm.

@@ -11,12 +11,15 @@ import type { Verdict } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
 import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
+import { viaStatefulSets } from '../io/steps.ts';
 import type { Line } from '../io/terminal.ts';
+import { withEverySet } from '../report/access-advice.ts';
 import { dataOf } from '../report/data.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { found, isCause, noteOf, orNoStep } from '../report/findings.ts';
 import { reportFromPods } from '../report/from-pods.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
+import { withReplacements } from '../unfinished/replacements.ts';
 import type { Report } from '../report/report.ts';
 import { verdictOf } from '../report/verdict.ts';
 import type { Session } from '../kube/session.ts';
@@ -95,7 +98,8 @@ async function reportOn(
       flags: {},
       mayUseSecrets: useSecrets === true,
     });
-    return withDeletingPvcs(reportFromPods(inspection), deleting, pods);
+    const site = { snapshot: inspection.snapshot, via: viaStatefulSets(withEverySet(inspection)) };
+    return withDeletingPvcs(await withReplacements(session, reportFromPods(inspection), site), deleting, pods);
   } catch (error) {
     const about = { namespace, name, store: type, statefulSets: group.map((each) => each.set.name) };
     const finding = orNoStep(found('Access', 'QueryFailed', messageOf(error)), 'The plugin has not seen the store.');

@@ -12,6 +12,7 @@ import { dataOf } from '../report/data.ts';
 import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
 import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
+import { withReplacements } from '../unfinished/replacements.ts';
 import type { Report } from '../report/report.ts';
 
 /** One row for each RaftCluster, as `kubectl get` without a name. Only the API server is queried. */
@@ -41,13 +42,14 @@ export async function statusOfAll(session: Session, allNamespaces: boolean): Pro
 }
 
 /** A RaftCluster that cannot be read is reported as an error, and does not hide the others. */
-async function reportsIn({ api, terminal }: Session, namespace: string, objects: readonly RaftClusterObject[]) {
+async function reportsIn(session: Session, namespace: string, objects: readonly RaftClusterObject[]) {
+  const { api, terminal } = session;
   const [sets, pods, deleting] = await Promise.all([
     api.list(statefulSets, { namespace }),
     listPods(api, namespace),
     listDeletingPvcs(api, namespace),
   ]);
-  return objects.flatMap((object) => {
+  const reports = objects.map(async (object) => {
     try {
       const cluster = readRaftCluster(object);
       const own = sets.filter(({ metadata }) =>
@@ -58,11 +60,13 @@ async function reportsIn({ api, terminal }: Session, namespace: string, objects:
         own.map((set) => projectSet(set)),
         pods,
       );
-      return withDeletingPvcs(reportFromRaftCluster(cluster, snapshot), deleting, pods);
+      const report = await withReplacements(session, reportFromRaftCluster(cluster, snapshot), { snapshot });
+      return withDeletingPvcs(report, deleting, pods);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       terminal.error(`${namespace}: ${error.message}`);
       return [];
     }
   });
+  return (await Promise.all(reports)).flat();
 }

@@ -28,6 +28,7 @@ import { reportFromPods } from '../report/from-pods.ts';
 import { withOfflineStreams } from '../report/offline-streams.ts';
 import { operationOf } from '../report/operation.ts';
 import { previewOf } from '../report/preview.ts';
+import { withReplacements } from '../unfinished/replacements.ts';
 import type { Report } from '../report/report.ts';
 import { screenText } from '../report/screen.ts';
 import { withWaiting } from '../report/waiting.ts';
@@ -72,7 +73,8 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const { snapshot, context, given } = inspection;
   const site = { snapshot, settings: context.settings, via: viaStatefulSets(given) };
   const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
-  const found = await withNetwork(session, await withLogs(session, withSetup(queried, snapshot), site), snapshot);
+  const logged = await withLogs(session, withSetup(queried, snapshot), site);
+  const found = await withReplacements(session, await withNetwork(session, logged, snapshot), site);
   const deleting = await listDeletingPvcs(session.api, session.namespace);
   const report = withDeletingPvcs(
     await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
@@ -124,7 +126,11 @@ async function fromRaftCluster(session: Session, name: string): Promise<Report> 
   const site = { snapshot, settings: settingsOf(namespace, cluster.spec), via: viaRaftCluster(given) };
   const stored = await withLogs(session, withSetup(reportFromRaftCluster(cluster, snapshot), snapshot), site);
   const report = withDeletingPvcs(
-    withRemovalAdvice(await withNetwork(session, stored, snapshot), given, 'RaftCluster'),
+    withRemovalAdvice(
+      await withReplacements(session, await withNetwork(session, stored, snapshot), site),
+      given,
+      'RaftCluster',
+    ),
     deleting,
     pods,
   );

@@ -1,11 +1,12 @@
 /** Keeps a deleted pod Terminating, so that neither its container nor its successor starts too early. */
 import { allowDeletionKey } from '../../api/deletion-guard.ts';
+import { holdFinalizer } from '../../api/advice/replacement.ts';
 import { podNameLabel } from '../../controller/cache/labels.ts';
 import type * as k8s from '../../kube/models.ts';
 import { pods } from '../../kube/resource.ts';
 import type { Api } from '../kube/api.ts';
 
-export const holdFinalizer = 'raftcluster.dev/replacement';
+export { holdFinalizer };
 
 export function isHeld(pod: k8s.Pod): boolean {
   return pod.metadata.finalizers?.includes(holdFinalizer) === true;

@@ -166,7 +166,6 @@ const headlines: Readonly<Record<string, string>> = {
   NoLeader: 'There is no leader.',
   SplitBrain: 'The pods form more than one cluster.',
   NoPodReady: 'No pod is Ready.',
-  MemberMissing: 'A pod is not a member.',
   StoreUnsupported: 'Removals are not supported (StoreUnsupported).',
   StoreAlarm: 'The store refuses writes.',
 };
@@ -195,9 +194,10 @@ export function faultsIn(status: RaftClusterStatus): readonly Fault[] {
 }
 
 function clusterFindings(status: RaftClusterStatus): readonly string[] {
-  return faultsIn(status).map(({ source, condition: { type, reason } }) =>
-    source === 'QuorumUnknown' ? 'Quorum is probably lost.' : (headlines[reason] ?? `${type}: ${reason}.`),
-  );
+  return faultsIn(status).map(({ source, condition: { type, reason } }) => {
+    if (source === 'QuorumUnknown') return 'Quorum is probably lost.';
+    return source === 'Membership' ? 'A pod is not a member.' : (headlines[reason] ?? `${type}: ${reason}.`);
+  });
 }
 
 function toleranceSummary(

@@ -4,6 +4,7 @@ import { bypassKey } from '../../api/disruption-guard.ts';
 import { manualManager } from '../../api/manual-change.ts';
 import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
 import { intern } from '../../api/recent-cache.ts';
+import { holdFinalizer } from '../../api/advice/replacement.ts';
 import { field, jsonField, listAt } from '../../kube/kube-object.ts';
 import type { Identified, KubeObject } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
@@ -153,6 +154,7 @@ export function projectPod(
     ...(hasEmptyDir(field(object, 'spec')) && isOnPvc !== true && { hasEmptyDir: true }),
     ...(isOnPvc === false && { hasDataOutsidePvcs: true }),
     ready: isReady(field(object, 'status')),
+    ...(object.metadata.finalizers?.includes(holdFinalizer) === true && { isBeingReplaced: true }),
     ...(stopped && { stopped }),
     ...(problem !== undefined && { problem }),
     ...(createdAt !== undefined && { createdAt }),

@@ -15,6 +15,7 @@ export function isSameRange(before: CachedSet, after: CachedSet): boolean {
 export function isSamePod(before: CachedPod, after: CachedPod): boolean {
   return (
     before.terminating === after.terminating &&
+    before.isBeingReplaced === after.isBeingReplaced &&
     before.ip === after.ip &&
     before.ownerUid === after.ownerUid &&
     before.ready === after.ready &&

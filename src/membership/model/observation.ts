@@ -185,6 +185,8 @@ export interface PodFacts extends Placement {
   readonly terminating: boolean;
   /** Its `deletionTimestamp`, in wall milliseconds of the API server. Only for deadlines. */
   readonly graceEndsAt?: number;
+  /** It has the finalizer of `kubectl raft replace`. No action depends on it. */
+  readonly isBeingReplaced?: boolean;
   readonly ip: string | null;
   /** The revision of the template from which it was created. */
   readonly revision: string | undefined;

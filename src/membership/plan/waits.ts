@@ -1,6 +1,7 @@
 import { clipped } from '../../api/limits.ts';
 import type { Wait } from '../../api/status-waits.ts';
 import { parseTime } from '../../ports/wall-time.ts';
+import { ordinalOfPod } from '../assess/absentees.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import { harmfulRequest } from '../assess/late-removal.ts';
@@ -32,7 +33,7 @@ export function waitsAfter(cluster: ClusterAssessment, scaling: ScalingPlan | un
     return [departure(member, moving, context), moving].filter((wait) => wait !== undefined);
   });
   const others = [request(context), resize(scaling, ofMembers, cluster), rollout(guard, context)];
-  return [...ofMembers, ...others.filter((wait) => wait !== undefined)];
+  return [...ofMembers, ...others.filter((wait) => wait !== undefined), ...replacements(cluster)];
 }
 
 /** A member that is to leave waits for its pod to be deleted, and then for its removal. */
@@ -124,6 +125,28 @@ function rollout({ status }: GuardReport, context: Context): Wait | undefined {
   const goal = clipped(rollouts.map(({ revision }) => revision).join());
   const expectedUntil = (since: number) => gracePeriods(since, context);
   return continueWait({ kind: 'Rollout', goal, remaining: outdated.length, expectedUntil }, context);
+}
+
+/**
+ * One for each pod that `kubectl raft replace` holds. Where members have to be added, it lasts until the new pod has a vote,
+ * because nothing else tells its learner from one that a user wants.
+ */
+function replacements({ context, assessments }: ClusterAssessment): readonly Wait[] {
+  const { facts, settings, traits } = context;
+  const held = podsIn(context).filter(({ name, isBeingReplaced }) => isBeingReplaced && ordinalOfPod(name, settings));
+  const names = held.map(({ name }) => name).toSorted();
+  const joining = (facts.cluster.status.waits ?? [])
+    .flatMap(({ kind, member }) => (kind === 'Replacement' && traits.joining ? String(member) : []))
+    .filter((pod) => isDesired(ordinalOfPod(pod, settings), facts))
+    .filter(
+      (pod) => !assessments.some(({ target, suffrage, live }) => target.pod === pod && suffrage === 'Voter' && live),
+    );
+  // A pod can be held until those before it are replaced, so their progress counts for it.
+  const goal = clipped(`held: ${names.join() || 'none'}`);
+  const expectedUntil = () => held.flatMap(({ graceEndsAt }) => graceEndsAt ?? []);
+  return [...new Set([...names, ...joining])]
+    .toSorted()
+    .map((member) => continueWait({ kind: 'Replacement', member, goal, expectedUntil }, context));
 }
 
 /** Only of pods that are older than the wait, so that a pod that is deleted again and again counts once. */

@@ -32,6 +32,12 @@ export const memberCommands = {
     ({ namespace, raftCluster, pods }, { raft, target }) =>
       raft`replace ${target(raftCluster)} -n ${namespace} ${pods.map((pod) => `--pod=${pod}`)}`,
   ),
+  AbortReplacement: stored(
+    'Changes',
+    named('namespace', 'raftCluster', 'pods'),
+    ({ namespace, raftCluster, pods }, { raft, target }) =>
+      raft`replace ${target(raftCluster)} -n ${namespace} ${pods.map((pod) => `--pod=${pod}`)} --abort`,
+  ),
   RestartAll: stored(
     'Changes',
     named('namespace', 'statefulSet'),

@@ -5,6 +5,7 @@ import { quorumHealth, readiness, scaleDownSafety } from './health.ts';
 import { membersSync } from './members-sync.ts';
 import { overduePod, overdueRemoval } from './overdue.ts';
 import { disksUnseen, memberStuck, reconciliation, removalBlocked, stall } from './progress.ts';
+import { replacementProgress } from './replacement.ts';
 import type { Reported, Results } from './results.ts';
 
 /** The conditions that are present, in their order. */
@@ -15,9 +16,12 @@ export function draftConditions(results: Results): readonly (readonly [Condition
   const ongoing = failing
     ? undefined
     : (overdue(results.scaling) ?? reconciliation(results) ?? resizing(results.scaling));
-  const { reconciling, stalled } = failing ? { stalled: failing } : progressOf(ongoing, results);
+  const replacement = replacementProgress(results);
+  // Scaling and rollouts wait for a pod that is being replaced.
+  const blocker = failing ?? replacement.stalled;
+  const { reconciling, stalled } = blocker ? { stalled: blocker } : progressOf(ongoing, results);
   const found: Record<ConditionType, Reported | undefined> = {
-    Ready: readiness(results, { health, stalled: failing, reconciling: ongoing }),
+    Ready: readiness(results, { health, stalled: failing, reconciling: ongoing ?? replacement.ongoing }),
     QuorumHealthy: health,
     MembersInSync: membersSync(results),
     ScaleDownSafe: scaleDownSafety(results),
@@ -25,7 +29,7 @@ export function draftConditions(results: Results): readonly (readonly [Condition
     Scaled: results.scaling?.finding,
     SizeContested: results.scaling?.contested,
     DisruptionGuarded: guard.condition,
-    Reconciling: reconciling,
+    Reconciling: stalled ? undefined : (reconciling ?? replacement.ongoing),
     Stalled: stalled,
     Suspended: undefined,
   };
