@@ -18,7 +18,7 @@ import { abort } from '../replace/end/abort.ts';
 import { backupOf, readOldVolumes, StorageReused } from '../replace/end/kept-volumes.ts';
 import type { Backup, OldVolume } from '../replace/end/kept-volumes.ts';
 import { oldVolumeLines } from '../replace/end/last-lines.ts';
-import { describeSuperseded } from '../replace/end/superseded.ts';
+import { describeSuperseded } from '../replace/run/superseded.ts';
 import { sendDryRuns } from '../replace/plan/dry-runs.ts';
 import { Replacer } from '../replace/run/replacer.ts';
 import { requireFree } from '../operation/lease.ts';

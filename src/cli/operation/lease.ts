@@ -97,6 +97,14 @@ export class OperationLease {
     return (await this.#find())?.metadata.annotations?.[replacementsAnnotation];
   }
 
+  /** Only for reports, because `isRenewed` compares the clocks of two users. */
+  async observe(): Promise<{ readonly isRenewed: boolean; readonly replacements: string | undefined }> {
+    const lease = await this.#find();
+    const age = this.#session.clock.now().wall - (parseTime(textAt(lease, 'spec', 'renewTime') ?? '') ?? 0);
+    const replacements = lease?.metadata.annotations?.[replacementsAnnotation];
+    return { isRenewed: holderOf(lease) !== undefined && age < duration, replacements };
+  }
+
   /** Also renews the Lease. With `null`, no replacement is unfinished. */
   async recordReplacements(records: string | null): Promise<void> {
     await this.#hold(await this.#own(), { [replacementsAnnotation]: records });

@@ -29,6 +29,9 @@ const recordSchema = z.object({
 
 export type ReplacementRecord = Readonly<z.output<typeof recordSchema>>;
 
+/** Milliseconds after which pods that all got their new volume count as a new case. */
+export const recordLifetime = 3_600_000;
+
 /** An unreadable record counts as none, which only makes a run check and repeat every step. */
 export function parseRecords(json: string | undefined): readonly ReplacementRecord[] {
   try {

@@ -44,7 +44,7 @@ async function provide(kube: KubeClient, run: RunFolder, { metadata }: Claim): P
     {
       apiVersion: 'v1',
       kind: 'PersistentVolume',
-      metadata: { name: `volume-${uid}` },
+      metadata: { name: `volume-${uid}`, annotations: { 'pv.kubernetes.io/provisioned-by': 'disks.example.com' } },
       spec: {
         capacity: { storage: '1Gi' },
         accessModes: ['ReadWriteOnce'],

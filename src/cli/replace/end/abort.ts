@@ -7,6 +7,7 @@ import { randomUUID } from 'node:crypto';
 
 import { allowDeletionKey } from '../../../api/deletion-guard.ts';
 import { projectSet } from '../../../controller/cache/projections.ts';
+import type { KubeObject } from '../../../kube/kube-object.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { persistentVolumeClaims, pods, statefulSets } from '../../../kube/resource.ts';
 import type { Resource } from '../../../kube/resource.ts';
@@ -21,7 +22,7 @@ import { OperationLease } from '../../operation/lease.ts';
 import { findPod, holdFinalizer, isHeld, setHold } from '../hold.ts';
 import { readRecords } from '../record.ts';
 import type { ReplacementRecord } from '../record.ts';
-import { Journal } from '../run/journal.ts';
+import { Journal } from '../journal.ts';
 import { restorePolicy } from './kept-volumes.ts';
 
 export interface Aborted {
@@ -102,7 +103,7 @@ async function fencePvcs({ api, namespace }: Session, names: readonly string[], 
     if (!found || found.metadata.deletionTimestamp !== undefined) continue;
     if (record?.pvcUids.includes(found.metadata.uid) === false) continue;
     const pvc = await fence(api, persistentVolumeClaims, found);
-    if (pvc.metadata.deletionTimestamp === undefined) intact.push(pvc);
+    if (pvc.metadata.deletionTimestamp === undefined) intact.push(found);
   }
   return { intact, hasAllData: intact.length > 0 && intact.length === (record?.pvcUids ?? names).length };
 }
@@ -110,18 +111,17 @@ async function fencePvcs({ api, namespace }: Session, names: readonly string[], 
 const fenceAnnotation = 'raftcluster.dev/aborting';
 
 /** Removes the override of the deletion guard, and changes the resource version even if there is none. */
-async function fence<T extends k8s.Pod | k8s.PersistentVolumeClaim>(
+async function fence(
   api: Api,
-  resource: Resource<T>,
-  { metadata: { namespace = '', name, uid } }: T,
-): Promise<T> {
-  const kind: Resource = resource;
+  resource: Resource,
+  { metadata: { namespace = '', name, uid } }: KubeObject,
+): Promise<KubeObject> {
   const patch = async (value: string | null) => {
     const annotations = { [allowDeletionKey]: null, [fenceAnnotation]: value };
-    return api.patch(kind, { namespace, name }, { metadata: { uid, annotations } });
+    return api.patch(resource, { namespace, name }, { metadata: { uid, annotations } });
   };
   await patch(randomUUID());
-  return (await patch(null)) as T;
+  return patch(null);
 }
 
 /** Kubernetes does not recreate such a pod, so it cannot start empty. */

@@ -2,6 +2,7 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { text } from '../../../api/advice/text.ts';
 import { persistentVolumeClaims, pods } from '../../../kube/resource.ts';
+import { podOfMember } from '../../../membership/model/identity.ts';
 import { ordinalIn } from '../../../membership/views/responses.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
@@ -20,7 +21,7 @@ import type { Objection } from '../plan/procedure.ts';
 import { refusalSummary } from '../plan/preview.ts';
 import { hasPod, readSubject } from '../read/subject.ts';
 import type { Subject } from '../read/subject.ts';
-import { readRecords } from '../record.ts';
+import { readRecords, recordLifetime } from '../record.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
 import { removalRefusal } from './execute.ts';
@@ -87,9 +88,6 @@ export async function prepare(
   return { request, store, poll, leases, records, plans, basis };
 }
 
-/** Milliseconds after which pods that all got their new volume count as a new case. */
-const recordLifetime = 3_600_000;
-
 /** Without the records that would make a new request look like an old one. */
 async function currentRecords(
   stored: readonly ReplacementRecord[],
@@ -99,8 +97,13 @@ async function currentRecords(
   const requested = stored.filter(({ pod }) => request.pods.includes(pod));
   const areReplaced = await Promise.all(requested.map(async (record) => isReplaced(api, record, inspection)));
   const replaced = new Set(requested.filter((_, index) => areReplaced[index]));
+  const { raft, settings, traits } = inspection.context;
+  // However long a learner has waited, the run that `status` advises must promote it, and not replace it again.
+  const isLearner = ({ pod }: ReplacementRecord) =>
+    traits.joining !== undefined &&
+    raft.configuration.some(({ name, suffrage }) => suffrage !== 'Voter' && podOfMember(name, settings) === pod);
   const isExpired = requested.every(
-    (record) => replaced.has(record) && clock.now().wall - record.updatedAt > recordLifetime,
+    (record) => replaced.has(record) && !isLearner(record) && clock.now().wall - record.updatedAt > recordLifetime,
   );
   // Another plan than the recorded one is from a later preview.
   const isOver = (record: ReplacementRecord) =>
@@ -157,7 +160,7 @@ function describeSteps({ procedure: { removal } }: Plan, { pod, volumes }: Subje
 
 /** A mistyped ordinal must not look like the broken pod. */
 function healthNotes({ pod, isLive }: Subject): readonly string[] {
-  return isLive && pod.ready === true ? [`Pod ${pod.name} is healthy now: it is Ready and a live member.`] : [];
+  return isLive && pod.ready ? [`Pod ${pod.name} is healthy now: it is Ready and a live member.`] : [];
 }
 
 function describeReturn({ procedure: { removal, learner } }: Plan, { pod, volumes, record }: Subject): string {

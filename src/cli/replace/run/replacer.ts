@@ -21,7 +21,7 @@ import type { Subject } from '../read/subject.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
 import { execute } from './execute.ts';
-import { Journal } from './journal.ts';
+import { Journal } from '../journal.ts';
 import { nextFor } from './next.ts';
 import type { Next } from './next.ts';
 import type { Action } from './steps.ts';

@@ -115,7 +115,13 @@ export class ApiServer {
 type Draft = Omit<Stored, 'metadata'> & { readonly metadata?: Partial<Stored['metadata']> };
 
 export function store(state: State, plural: string, name: string, draft: Draft): Stored {
-  const identity = { name, namespace: 'demo', uid: `uid-${++state.serial}`, resourceVersion: '1', generation: 1 };
+  const identity = {
+    name,
+    namespace: 'demo',
+    uid: `uid-${++state.serial}`,
+    resourceVersion: `${state.serial}000`,
+    generation: 1,
+  };
   const creationTimestamp = new Date(wallTime(state)).toISOString();
   const object = { ...draft, metadata: { ...draft.metadata, ...identity, creationTimestamp } };
   (state.objects[plural] ??= {})[name] = object;

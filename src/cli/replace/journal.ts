@@ -1,6 +1,6 @@
-import { ordinalIn } from '../../../membership/views/responses.ts';
-import type { OperationLease } from '../../operation/lease.ts';
-import type { ReplacementRecord } from '../record.ts';
+import { ordinalIn } from '../../membership/views/responses.ts';
+import type { OperationLease } from '../operation/lease.ts';
+import type { ReplacementRecord } from './record.ts';
 
 /** The records of a run, each in the Lease of its pod's StatefulSet. */
 export class Journal {

@@ -4,7 +4,7 @@ import type { Session } from '../../kube/session.ts';
 import { findPod } from '../hold.ts';
 import type { Subject } from '../read/subject.ts';
 import { readRecords } from '../record.ts';
-import type { Preparation } from '../run/prepare.ts';
+import type { Preparation } from './prepare.ts';
 
 /** For a run that has lost its Lease: says that another has done the work, or throws `Refusal` with what became of it. */
 export async function describeSuperseded(session: Session, { leases, request, plans }: Preparation): Promise<string> {
