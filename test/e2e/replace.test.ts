@@ -11,6 +11,7 @@ import { Scene } from './harness/scene.ts';
 import { isSelected } from './harness/store-versions.ts';
 import { Suite } from './harness/suite.ts';
 import { bitnamiCases } from './replace/bitnami.ts';
+import { claimCases } from './replace/claims.ts';
 import * as emulated from './replace/emulated.ts';
 import * as etcd from './replace/etcd.ts';
 import * as interruptions from './replace/interruptions.ts';
@@ -57,6 +58,7 @@ const cases = [
   ['openbao', 'the active node', emulated.openBaoLeader],
   ['openbao', 'a pod that is stuck Terminating', emulated.openBaoOnDeadNode],
   ...bitnamiCases,
+  ...claimCases,
 ] as const;
 
 let suite: Suite;

@@ -14,7 +14,7 @@ export function fixedPeers(count: number): Startup {
 /** Three voters. The operator removed `count` more, whose pods are desired again, on their old PVCs, and do not respond. */
 export function scaledBackUp(set: Partial<SetFacts> = {}, count = 1, proof: Proof = 'quorumRead'): Cluster {
   const { claims = ['data'] } = set;
-  const startup = { kind: 'addsItself' } as const;
+  const startup = { kind: 'addsItself', source: 'declared' } as const;
   const world = verifiedBy(proof, () => cluster().set('etcd', { claims, startup }).voters(4).settled());
   world.send();
   world.notMember('etcd-3').reconcile();

@@ -1,5 +1,5 @@
 import type { EtcdVersion } from './build/etcd.ts';
-import { ETCD_VOLUME, etcdCommand, hasStartScript, PRE_STOP } from './etcd-startup.ts';
+import { ETCD_VOLUME, etcdCommand, hasStartScript, PRE_STOP, scriptDeclaration } from './etcd-startup.ts';
 import type { EtcdStartup } from './etcd-startup.ts';
 import type { Manifest } from './kube-object.ts';
 
@@ -151,6 +151,7 @@ function environment(set: EtcdSet): readonly unknown[] {
     field('POD_INDEX', "metadata.labels['apps.kubernetes.io/pod-index']"),
     { name: 'PEER_URL', value: `${peerSchemeOf(set)}://${hostOf(set, '$(POD_NAME)')}:${ETCD_PORTS.peer}` },
     { name: 'INITIAL_SIZE', value: String(size === 0 ? 0 : start + size) },
+    ...scriptDeclaration(set),
     // etcd refuses a setting that is given both as a flag and as a variable.
     ...(hasStartScript(set) ? [{ name: 'ETCD_INITIAL_CLUSTER', value: initialCluster(set) }] : []),
     { name: 'ETCDCTL_ENDPOINTS', value: `${scheme}://${zoneOf({ ...set, name: seedSet })}:${ETCD_PORTS.client}` },

@@ -33,6 +33,22 @@ export function etcdCommand(options: EtcdStartup, peers: string): readonly strin
   return ['etcd', `--initial-cluster=${peers}`, `--initial-cluster-state=${clusterState}`];
 }
 
+/** The variables that state what a script does, if it adds its member and is not exactly the sample's. */
+export function scriptDeclaration({ startup = 'sample', addsItself = true }: EtcdStartup): readonly object[] {
+  const name = 'RAFTCLUSTER_START_SCRIPT';
+  if (startup === 'readdsItself') return [{ name, value: 'repairs' }];
+  return startup === 'sample' && addsItself ? [{ name, value: 'joins' }] : [];
+}
+
+/** Adds a member only for the pods after the first `INITIAL_SIZE`, which always bootstrap. */
+export const FOUNDERS_BOOTSTRAP = `
+if [ ! -d ${ETCD_VOLUME}/data/member ] && [ "$POD_INDEX" -ge "$INITIAL_SIZE" ]; then
+  until added=$(etcdctl member add "$POD_NAME" --peer-urls="$PEER_URL"); do sleep 1; done
+  export $(echo "$added" | tr -d '"' | grep ^ETCD_INITIAL_CLUSTER)
+fi
+exec etcd "$@"
+`;
+
 export function hasStartScript({ startup }: EtcdStartup): boolean {
   return startup !== 'fixedList' && startup !== 'listFromReplicas';
 }

@@ -9,12 +9,18 @@ export interface Request {
   readonly pods: readonly string[];
   /** The user has confirmed what a start script does that the pod template does not show. */
   readonly scriptJoins: boolean;
+  /** The user has confirmed that the live members have the data, although they omit many of the pods. */
+  readonly othersHaveData?: boolean;
 }
 
 /** The command for this request, with more flags. */
 export function requestStep(namespace: string, request: Request, wording: Wording, more: readonly string[] = []): Step {
-  const { store, pods, scriptJoins } = request;
-  const flags = [...(scriptJoins ? ['--script-joins'] : []), ...more];
+  const { store, pods, scriptJoins, othersHaveData } = request;
+  const flags = [
+    ...(scriptJoins ? ['--script-joins'] : []),
+    ...(othersHaveData === true ? ['--others-have-data'] : []),
+    ...more,
+  ];
   return step({ kind: 'RunReplacement', namespace, store, pods, flags }, wording);
 }
 

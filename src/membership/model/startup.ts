@@ -9,7 +9,9 @@ export type Startup =
   /** It adds itself, and also discards the data of a removed member. */
   | ({ readonly kind: 'repairsItself' } & StartScript);
 
-interface StartScript {
+export interface StartScript {
+  /** It is our sample's script, that of Bitnami's image, or one that the user describes in the pod template. */
+  readonly source: 'sample' | 'bitnami' | 'declared';
   /** It waits without exiting until at least half of its StatefulSet's pods are healthy, and its old member is removed. */
   readonly waitsForPeers?: true;
 }

@@ -40,7 +40,7 @@ export interface TemplateCannotJoin {
 /** The start script of an empty pod would wait forever, because less than half of the StatefulSet's pods are live members. */
 export interface TooFewLivePods {
   readonly kind: 'TooFewLivePods';
-  readonly set: Pick<SetFacts, 'name' | 'replicas'>;
+  readonly set: Pick<SetFacts, 'name' | 'replicas' | 'startup'>;
   readonly live: number;
   /** The replicas with which it would not wait. Undefined if scaling to those would stop a member or delete a PVC. */
   readonly fewerReplicas: number | undefined;

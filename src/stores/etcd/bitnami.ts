@@ -28,13 +28,26 @@ export function bitnamiStartup(container: ContainerSpec, peers: readonly string[
   if (state === undefined && container.hasEnvFrom) return undefined;
   // The script adds no member unless the list has several entries. The chart sets none for one replica.
   if (!env.has('ETCD_INITIAL_CLUSTER') || peers?.length === 1) return { kind: 'bootstraps' };
-  if (hasConfigurationFile(container)) return undefined;
+  if (hasConfigurationFile(container) || isWrapped(container) || restoresSnapshots(container)) return undefined;
   const waiting = waitsForPeers(container) && ({ waitsForPeers: true } as const);
-  if (state === undefined) return { kind: 'repairsItself', ...waiting };
-  // With disaster recovery, a file on a shared volume decides whether a pod that restarts restores a snapshot.
-  if (state !== 'existing' || isOn('ETCD_DISASTER_RECOVERY', container)) return undefined;
+  if (state === undefined) return { kind: 'repairsItself', source: 'bitnami', ...waiting };
+  if (state !== 'existing') return undefined;
   // It discards old data only if its own preStop hook has recorded the removal, so it does not always repair itself.
-  return { kind: 'addsItself', ...waiting };
+  return { kind: 'addsItself', source: 'bitnami', ...waiting };
+}
+
+/**
+ * With disaster recovery, a pod that restarts on its data replaces that with a snapshot if fewer than half of the other pods
+ * are healthy, or if a file on a shared volume says so.
+ */
+export function restoresSnapshots(container: ContainerSpec): boolean {
+  return isOn('ETCD_DISASTER_RECOVERY', container);
+}
+
+/** A command that does more than call the image's scripts may call them for some pods only. */
+function isWrapped({ argv }: ContainerSpec): boolean {
+  const call = /^(?:\S*sh -\w*c\s+)?(?:exec )?(?:\/opt\/bitnami\/scripts\/etcd\/(?:entrypoint|run)\.sh\s*)*$/;
+  return !call.test(argv.join(' '));
 }
 
 /** A value that comes from elsewhere counts as on. */

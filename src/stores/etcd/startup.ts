@@ -1,16 +1,30 @@
 import type { Startup } from '../../membership/model/startup.ts';
 import type { ContainerSpec } from '../common/container-spec.ts';
 import { bitnamiMarker, bitnamiStartup, runsBitnamiScript } from './bitnami.ts';
+import { runsSampleScript } from './sample.ts';
 
 /**
  * Infers from a container's command and environment how it starts etcd. Undefined if it does not run etcd, or if that
- * depends on something outside the pod template, such as a script file, a configuration file or a ConfigMap.
+ * depends on a script that is neither known nor declared, on a configuration file or on a ConfigMap.
  */
 export function etcdStartup(container: ContainerSpec): Startup | undefined {
-  if (!runsEtcd(container)) return undefined;
-  const text = container.argv.join(' ');
-  if (/\bmember\s+add\b/.test(text)) return { kind: /\brm\s+-\w*r/i.test(text) ? 'repairsItself' : 'addsItself' };
+  if (isEtcdItself(container)) return shownStartup(container);
+  const declared = declarations.get(container.env.get(scriptVariable));
+  if (runsBitnamiScript(container)) return shownStartup(container) ?? declared;
+  return declared ?? (runsEtcd(container) ? shownStartup(container) : undefined);
+}
+
+/** With this variable on the server's container, a user states what its start script does. */
+export const scriptVariable = 'RAFTCLUSTER_START_SCRIPT';
+
+const declarations = new Map<string | undefined, Startup>([
+  ['joins', { kind: 'addsItself', source: 'declared' }],
+  ['repairs', { kind: 'repairsItself', source: 'declared' }],
+]);
+
+function shownStartup(container: ContainerSpec): Startup | undefined {
   if (overriding.some((name) => settingOf(name, container) !== undefined)) return undefined;
+  if (runsSampleScript(container)) return { kind: 'addsItself', source: 'sample' };
   const state = settingOf('initial-cluster-state', container);
   const peers = namesIn(settingOf('initial-cluster', container));
   if (runsBitnamiScript(container)) return bitnamiStartup(container, peers);
@@ -19,8 +33,9 @@ export function etcdStartup(container: ContainerSpec): Startup | undefined {
     if (state === 'existing') return { kind: 'joinsFixedPeers', ...(peers && { peers }) };
     return state === undefined || state === 'new' ? { kind: 'bootstraps' } : undefined;
   }
-  // A script that mentions both states chooses at run time.
-  if (/\bexisting\b/.test(text)) return undefined;
+  const text = container.argv.join(' ');
+  // Such a script chooses at run time, so its settings do not show what this pod does.
+  if (/\bexisting\b|\bmember\s+add\b/.test(text)) return undefined;
   const isDefaultState = state === undefined && (text === '' || text.includes('-initial-cluster'));
   // A script may still add a pod that the list does not name.
   return state === 'new' || isDefaultState ? { kind: 'bootstraps', ...(peers && { only: peers }) } : undefined;

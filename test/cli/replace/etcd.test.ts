@@ -25,7 +25,6 @@ describe('the preview for etcd', () => {
       'db-1',
       { down: [1], metadata: overdue, revision: 'two', set: { updateStrategy: { type: 'OnDelete' } } },
     ],
-    ['two pods whose members were removed', 'db-1', { down: [1, 2], members: { 1: null, 2: null } }],
   ])('%s has one command, for this plan', async (_, pod, store) => {
     const { verdict, plan, commands } = await preview(pod, store);
     expect(verdict).toBe('healthy');
@@ -98,13 +97,6 @@ test.each<readonly [string, string, Etcd, Replacement['verdict'], RegExp]>([
     { down: [1], metadata: { deletionTimestamp: '2999-01-01T00:00:00Z' } },
     'findings',
     /is terminating/,
-  ],
-  [
-    'the only member is on a newer PVC than the other pods',
-    'db-1',
-    { down: [1, 2], members: { 1: null, 2: null }, newPvcs: [0] },
-    'unknown',
-    /may hold data that the others lack/,
   ],
   ['the pod still runs on a lost node', 'db-1', { isNodeDown: true }, 'findings', /Power its node off/],
   [

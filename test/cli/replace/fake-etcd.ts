@@ -5,13 +5,16 @@ import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Targets } from '../../../src/cli/io/arguments.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
 import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
+import { etcdCommand, FOUNDERS_BOOTSTRAP } from '../../testbed/etcd-startup.ts';
 import { fakeCluster, metadataOf } from '../fake-cluster.ts';
 import type { Responder } from '../fake-cluster.ts';
 
 const peers = '--initial-cluster=db-0=a,db-1=b,db-2=c';
+const common = ['--data-dir=/data', '--initial-advertise-peer-urls=url'];
 const starts = {
-  adds: ['sh', '-c', `etcdctl member add; exec etcd --data-dir=/data ${peers}`],
-  repairs: ['sh', '-c', `rm -rf /data/member; etcdctl member add; exec etcd --data-dir=/data ${peers}`],
+  adds: [...etcdCommand({ startup: 'plainSample' }, ''), ...common],
+  founders: ['sh', '-c', FOUNDERS_BOOTSTRAP, 'start', ...common],
+  image: [],
   fixed: ['etcd', '--data-dir=/data', peers, '--initial-cluster-state=existing'],
   bootstraps: ['etcd', '--data-dir=/data', peers],
   file: ['etcd', '--config-file=/etc/etcd.yaml'],
@@ -24,6 +27,8 @@ export interface Etcd {
   readonly unready?: readonly number[];
   /** Merged into that ordinal's entry of the member list. With `null`, it is not a member. */
   readonly members?: Readonly<Record<number, object | null>>;
+  /** It lists only itself, and has no leader. */
+  readonly apart?: number;
   readonly alarm?: string;
   /** Merged into the spec of the StatefulSet. */
   readonly set?: object;
@@ -31,11 +36,10 @@ export interface Etcd {
   readonly revision?: string;
   /** Merged into the metadata of db-1. */
   readonly metadata?: object;
-  /** Their PVCs were created a day after the others. */
-  readonly newPvcs?: readonly number[];
+  readonly env?: Readonly<Record<string, string>>;
   readonly isNodeDown?: boolean;
   /** Merged into the spec and status of a RaftCluster. Default: there is none. */
-  readonly raftCluster?: { readonly spec?: object; readonly health?: string };
+  readonly raftCluster?: { readonly spec?: object; readonly health?: string; readonly status?: object };
   readonly forbidden?: readonly string[];
   readonly isText?: boolean;
 }
@@ -56,10 +60,13 @@ export async function etcd(store: Etcd = {}) {
     () => {
       const header = { cluster_id: '9', member_id: `${n + 10}`, raft_term: '2', revision: '5' };
       const log = { raftTerm: '2', raftIndex: '20', raftAppliedIndex: '20', hash: 1 };
+      const self = { ID: header.member_id, name: `db-${n}`, peerURLs: [`http://db-${n}.db:2380`], clientURLs: ['x'] };
+      if (n === store.apart) return [200, { header, version: '3.6.0', ...log, members: [self] }];
       return [200, { header, version: '3.6.0', leader: '10', ...log, members: listed, errors: alarm ? [alarm] : [] }];
     };
+  const env = Object.entries(store.env ?? {}).map(([name, value]) => ({ name, value }));
   const containers = [
-    { name: 'etcd', image: 'etcd', command: starts[start], volumeMounts: [{ name: 'data', mountPath: '/data' }] },
+    { name: 'etcd', image: 'etcd', command: starts[start], env, volumeMounts: [{ name: 'data', mountPath: '/data' }] },
   ];
   const spec = { containers, nodeName: 'node' };
   const running = (n: number) => ({
@@ -102,10 +109,7 @@ export async function etcd(store: Etcd = {}) {
       status: down.includes(n) ? { phase: 'Pending' } : running(n),
     })),
     persistentvolumeclaims: ordinals.map((n) => ({
-      metadata: {
-        ...metadataOf(`data-db-${n}`),
-        ...(store.newPvcs?.includes(n) && { creationTimestamp: '2027-01-02T00:00:00Z' }),
-      },
+      metadata: metadataOf(`data-db-${n}`),
       spec: { volumeName: `pv-${n}` },
     })),
     persistentvolumes: ordinals.map((n) => ({ metadata: metadataOf(`pv-${n}`) })),
@@ -115,10 +119,10 @@ export async function etcd(store: Etcd = {}) {
         status: { conditions: [{ type: 'Ready', status: store.isNodeDown ? 'Unknown' : 'True' }] },
       },
     ],
-    raftclusters: [raftCluster ?? []].flat().map(({ spec: own, health = 'True' }) => ({
+    raftclusters: [raftCluster ?? []].flat().map(({ spec: own, health = 'True', status: stored }) => ({
       metadata: metadataOf('main'),
       spec: { store: { type: 'Etcd' }, members: [{ statefulSet: 'db' }], ...own },
-      status: { observedGeneration: 1, conditions: [{ ...condition, status: health }] },
+      status: { observedGeneration: 1, conditions: [{ ...condition, status: health }], ...stored },
     })),
   };
   const cluster = { containers, pods: ordinals.map(responder), objects, forbidden: store.forbidden ?? [] };

@@ -75,7 +75,10 @@ test('a live NATS pod needs no --accept-data-loss, although it cannot list its s
 
 test('a Vault pod that comes back sealed ends the command with how to unseal it', async () => {
   const containers = [{ name: 'vault', image: 'hashicorp/vault', args: ['server'] }];
-  const servers = [{ node_id: 'db-0', address: 'db-0.db:8201', leader: true, voter: true }];
+  const servers = [
+    { node_id: 'db-0', address: 'db-0.db:8201', leader: true, voter: true },
+    { node_id: 'db-1', address: 'db-1.db:8201', leader: false, voter: false },
+  ];
   let index = 9;
   const active: Responder = (path) => {
     if (path.endsWith('autopilot/state')) return [404, { errors: [] }];
@@ -100,13 +103,18 @@ test('a Vault pod that comes back sealed ends the command with how to unseal it'
   expect([world.state.newVolumes, leftoversIn(world)]).toEqual([['db-1'], ['Lease']]);
 });
 
-function subjectWith(args: readonly string[], seeds: readonly string[] = []): Subject {
+function subjectWith(args: readonly string[], seeds: readonly string[] = [], scriptJoins = false): Subject {
   const workload = {
     container: new Container({ args }, {}),
     hints: {},
     set: { name: 'db', start: 0, replicas: 3, seeds },
   } as unknown as Workload;
-  return { workload, pod: { name: 'db-0' }, inspection: { discovered: { group: [workload] } } } as unknown as Subject;
+  return {
+    workload,
+    pod: { name: 'db-0', namespace: 'demo' },
+    request: { store: ['sts/db'], pods: ['db-0'], scriptJoins },
+    inspection: { discovered: { group: [workload] } },
+  } as unknown as Subject;
 }
 
 test.each([
@@ -114,6 +122,7 @@ test.each([
   [['-join=db:4002'], undefined],
   [['-bootstrap-expect=1', '-join=db:4002'], 'findings'],
   [['-bootstrap-expect=$(COUNT)', '-join=db:4002'], 'unknown'],
+  [['sh', '-c', '[ $N = 0 ] && exec rqlited; exec rqlited -join=db-0:4002'], 'unknown'],
   [[], 'unknown'],
 ])('an empty rqlite pod with %j has the objection %s', (args, verdict) => {
   expect(Reflect.get(procedures.Rqlite(subjectWith(args)), 'verdict')).toBe(verdict);
@@ -124,6 +133,15 @@ test('the first writer of Arc needs another seed, and may bootstrap even then', 
   expect(procedures.Arc(subjectWith([], ['db-0.db:9100', 'db-1.db:9100']))).toMatchObject({
     losses: [expect.stringContaining('second cluster')],
   });
+});
+
+test.each([
+  ['Arc', []],
+  ['Arc', ['$(ARC_CLUSTER_SEEDS)']],
+  ['Rqlite', []],
+] as const)('%s with the seeds %j and no flags needs the statement of the user', (store, seeds) => {
+  expect(procedures[store](subjectWith([], seeds))).toMatchObject({ verdict: 'unknown' });
+  expect(procedures[store](subjectWith([], seeds, true))).toMatchObject({ joins: { kind: 'vouched' } });
 });
 
 test('Weaviate is refused', () => {

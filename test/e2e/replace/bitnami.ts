@@ -68,7 +68,7 @@ const cases: Readonly<Record<string, Case>> = {
     isUpgraded: true,
     fail: async (release) => release.scaleToZeroAndBack(),
     repair: async (user) => {
-      await user.replaces('arc-1');
+      await user.replacesBesideSoleVoter('arc-1');
       await user.replaces('arc-2');
     },
   },
@@ -77,15 +77,13 @@ const cases: Readonly<Record<string, Case>> = {
     isUpgraded: true,
     operator: 'observing',
     fail: async (release) => release.scaleToZeroAndBack(),
-    repair: async (user) => {
-      const [down, up] = await user.reads(
-        /(kubectl scale [^`\n]*--replicas=2)[^]*?(kubectl scale [^`\n]*--replicas=3)/,
-      );
-      await user.runs(down);
-      await user.replaces('arc-1');
-      await user.runs(up);
-      await user.replaces('arc-2');
-    },
+    repair: async (user) => user.growsOneByOne(),
+  },
+  'chart 8, scaled to zero and back': {
+    chart: 8,
+    isUpgraded: true,
+    fail: async (release) => release.scaleToZeroAndBack(),
+    repair: async (user) => user.growsOneByOne(),
   },
   'a command that hides the script, and a member that is already removed': {
     chart: 6,
@@ -167,6 +165,26 @@ class User {
     await this.runsReplace(command);
   }
 
+  /** The screen warns of the outage before it says to scale. */
+  async growsOneByOne(): Promise<void> {
+    const [down, up] = await this.reads(
+      /over 2 minutes[^]*?(kubectl scale [^`\n]*--replicas=2)[^]*?(kubectl scale [^`\n]*--replicas=3)/,
+    );
+    await this.runs(down);
+    await this.replacesBesideSoleVoter('arc-1');
+    await this.runs(up);
+    await this.replaces('arc-2');
+  }
+
+  /** Nothing shows that hooks removed the other members, so the user vouches for the one that is left. */
+  async replacesBesideSoleVoter(pod: string): Promise<void> {
+    const [command] = await this.reads(replacementOf(pod));
+    const [vouched] = await this.isRefused(command, /only copies[^]*(kubectl raft replace [^`\n]*--others-have-data)/);
+    const { output } = await this.#untilPlanned(`${vouched} --dry-run`);
+    expect(output).toMatch(/Not verified: you state[^]*Writes stop while the second voter joins/);
+    await this.runsReplace(vouched);
+  }
+
   /** The refusal names the chart values. They restart no live voter. */
   async replacesAfterUpgrade(pod: string, cause: string): Promise<void> {
     const { store } = this.#release;
@@ -197,7 +215,7 @@ class User {
 
   /** Expects that the first run with a plan finishes, and keeps the old volume. */
   async runsReplace(command: string | undefined): Promise<void> {
-    const result = await this.#untilPlanned(`${command} --yes --timeout=2m`);
+    const result = await this.#untilPlanned(`${command} --yes --timeout=3m`);
     expect(result).toEqual({ code: 0, output: expect.stringContaining('Done.') });
     await this.#release.expectKept(String(/old data is on PersistentVolume (\S+)\./.exec(result.output)?.[1]));
   }

@@ -189,6 +189,7 @@ export async function unknownScript(scene: Scene): Promise<void> {
     options: {
       edit: (server) => {
         const { command } = server as unknown as { command: string[] };
+        server.env = server.env.filter((each) => !JSON.stringify(each).includes('RAFTCLUSTER_START_SCRIPT'));
         server.env.push({ name: 'START', value: command[2]?.replaceAll('$', '$$$$') });
         command[2] = 'eval "$START" # existing';
       },

@@ -70,6 +70,7 @@ function asBitnami(container: Container, state: 'new' | 'existing'): Container {
   return withVariables({ ...container, command: ['sh', join(import.meta.dirname, 'start-etcd.sh'), ...flags] }, [
     { name: 'ETCD_ON_K8S', value: 'yes' },
     { name: 'ETCD_INITIAL_CLUSTER_STATE', value: state },
+    { name: 'RAFTCLUSTER_START_SCRIPT', value: '' },
     { name: 'VOLUME', value: ETCD_VOLUME },
   ]);
 }

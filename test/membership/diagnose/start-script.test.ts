@@ -10,7 +10,7 @@ import type { Cluster } from '../cluster.ts';
 import { verifiedBy } from '../proof.ts';
 import { absentee, rowMessage } from '../rejoining.ts';
 
-const waits = { kind: 'addsItself', waitsForPeers: true } as const;
+const waits = { kind: 'addsItself', source: 'bitnami', waitsForPeers: true } as const;
 const installed = { kind: 'bootstraps', chartValues: ['initialClusterState=existing'] } as const;
 
 function threeVoters(set: Partial<SetFacts>): Cluster {
@@ -53,7 +53,9 @@ describe('with one voter, and two pods whose members were removed', () => {
   const oneLeft = (set: Partial<SetFacts>) => without(threeVoters(set), 'etcd-1', 'etcd-2');
 
   test('a script that needs one peer leads to the replacement', () => {
-    expect(stepsOf(oneLeft({ startup: { kind: 'addsItself' } }), 'etcd-1')?.[0]).toBe('ReplaceMember');
+    expect(stepsOf(oneLeft({ startup: { kind: 'addsItself', source: 'bitnami' } }), 'etcd-1')?.[0]).toBe(
+      'ReplaceMember',
+    );
   });
 
   test('a script that waits for half of the pods leads to two replicas first, and a replacement is refused', () => {
@@ -61,12 +63,18 @@ describe('with one voter, and two pods whose members were removed', () => {
     const scale = 'kubectl scale statefulset/etcd -n db --replicas';
     const advice =
       'The start script adds a member only while half of the 3 pods are healthy, and the cluster has 1 live member. ' +
+      'Writes stop while the second voter joins, which can take over 2 minutes. ' +
       `To let one pod join at a time, run \`${scale}=2\`. Once all 2 pods are live voters, run \`${scale}=3\`.`;
     expect(absentee(world, 'etcd-1')).toContain(advice);
     expect(stepsOf(world, 'etcd-1')).not.toContain('ReplaceMember');
     const assessed = assess(world.context());
     const set = assessed.context.facts.sets.get('etcd') as SetFacts;
     expect(render(explain(templateProblem(set, 1, assessed.context) ?? '', assessed))).toBe(advice);
+  });
+
+  test('a script without a trial start stops writes too, but not for minutes', () => {
+    const world = oneLeft({ startup: { ...waits, kind: 'repairsItself' } });
+    expect(absentee(world, 'etcd-1')).toContain('Writes stop while the second voter joins. To let');
   });
 
   test('with two replicas, or two live voters, it leads to the replacement too', () => {
@@ -101,7 +109,7 @@ describe('a member whose pod runs, but not its server', () => {
   });
 
   test.each<[string, (world: Cluster) => Cluster]>([
-    ['its script would exit', () => waiting({ startup: { kind: 'addsItself' } })],
+    ['its script would exit', () => waiting({ startup: { kind: 'addsItself', source: 'bitnami' } })],
     ['the pod has just started', (world) => world.pod('etcd-2', { startedAt: world.wall })],
     ['the kubelet reaches the server', (world) => world.pod('etcd-2', { ready: true })],
     ['the container has not started', (world) => world.pod('etcd-2', { stopped: 'all' })],

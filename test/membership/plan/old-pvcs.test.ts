@@ -41,7 +41,7 @@ test('an unknown start-up is mentioned before the PVC', () => {
 });
 
 test('no PVC has to be deleted if the start script replaces the data', () => {
-  const { step } = growing({ startup: { kind: 'repairsItself' } }).reconcile();
+  const { step } = growing({ startup: { kind: 'repairsItself', source: 'declared' } }).reconcile();
   expect(step).toMatchObject({ to: 4, oldData: undefined });
 });
 

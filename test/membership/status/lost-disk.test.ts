@@ -9,7 +9,7 @@ import type { Proof } from '../proof.ts';
 function crashLooping(proof: Proof = 'quorumRead'): Cluster {
   const world = verifiedBy(proof, () =>
     cluster()
-      .set('etcd', { startup: { kind: 'addsItself' } })
+      .set('etcd', { startup: { kind: 'addsItself', source: 'declared' } })
       .voters(3),
   );
   return world.hangs('etcd-2').pod('etcd-2', { crashLooping: true });

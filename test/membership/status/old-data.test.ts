@@ -73,7 +73,7 @@ describe('the pod template', () => {
   });
 
   test('may repair the volume by itself', () =>
-    expect(absentee(scaledBackUp({ startup: { kind: 'repairsItself' } }))).toBe(
+    expect(absentee(scaledBackUp({ startup: { kind: 'repairsItself', source: 'declared' } }))).toBe(
       `${oldData} If it has not joined after a minute, ${deleteBoth}`,
     ));
 });
@@ -262,7 +262,7 @@ describe('a start-up that the pod template does not show', () => {
     const warning = (startup: Startup | undefined) =>
       scaledBackUp({ startup }).reconcile().status.statefulSets?.[0]?.scaleDownWarning;
     expect(warning(undefined)).toMatch(/may not be reversible: the pod template does not show how its pods start/);
-    expect(warning({ kind: 'addsItself' })).toBeUndefined();
+    expect(warning({ kind: 'addsItself', source: 'declared' })).toBeUndefined();
   });
 });
 

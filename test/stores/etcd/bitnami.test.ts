@@ -27,7 +27,7 @@ describe.each([
   { chart: 8, isMilvus: true, waits: false },
 ])('an empty pod of chart $chart (Milvus: $isMilvus)', ({ waits, ...installed }) => {
   const upgraded = { ...installed, isUpgraded: true };
-  const adds = { kind: 'addsItself', ...(waits && { waitsForPeers: true }) };
+  const adds = { kind: 'addsItself', source: 'bitnami', ...(waits && { waitsForPeers: true }) };
 
   test('starts a second cluster after an installation, until the chart value is set', () => {
     expect(startupOf(installed)).toEqual({ kind: 'bootstraps', only, chartValues: [joinValue] });
@@ -53,12 +53,16 @@ describe.each([
 
 describe.each([11, 12])('a pod of chart %i', (chart) => {
   test('repairs itself, however it was deployed', () => {
-    for (const release of [{ chart }, { chart, isUpgraded: true }, { chart, values: withRecovery }])
-      expect(startupOf(release)).toEqual({ kind: 'repairsItself', waitsForPeers: true });
+    for (const release of [{ chart }, { chart, isUpgraded: true }])
+      expect(startupOf(release)).toEqual({ kind: 'repairsItself', source: 'bitnami', waitsForPeers: true });
   });
 
   test('starts a second cluster from a snapshot', () => {
     expect(startupOf({ chart, values: fromSnapshot })).toEqual({ kind: 'bootstraps', chartValues: [snapshotValue] });
+  });
+
+  test('is not known to join with disaster recovery', () => {
+    expect(startupOf({ chart, values: withRecovery })).toBeUndefined();
   });
 
   test('may get a state from a ConfigMap', () => {
@@ -83,7 +87,8 @@ describe.each([6, 7, 8, 9, 10, 11, 12])('after an upgrade of chart %i, an empty 
   test('is not known to join if a command replaces the script, or changes its settings', () => {
     const script = 'exec /opt/bitnami/scripts/etcd/entrypoint.sh /opt/bitnami/scripts/etcd/run.sh';
     const through = (text: string) => startupOf(release, { command: ['bash', '-c', text] });
-    expect(through(`ulimit -n 65536; ${script}`)).toEqual(startupOf(release));
+    expect(through(script)).toEqual(startupOf(release));
+    expect(through(`[ $N != 0 ] || exec etcd; ${script}`)).toBeUndefined();
     expect(through(`export ETCD_INITIAL_CLUSTER_STATE=$STATE; ${script}`)).toBeUndefined();
     expect(startupOf(release, { command: ['sleep'], args: ['infinity'] })).toBeUndefined();
   });
@@ -104,5 +109,5 @@ test('an installation whose peer list cannot be read starts a second cluster in 
 
 test('a manifest that uses the image without the snapshot variables restores nothing', () => {
   const env = [variable('ETCD_ON_K8S', 'yes'), variable('ETCD_INITIAL_CLUSTER', 'a=http://a:2380,b=http://b:2380')];
-  expect(startupOf({ chart: 12 }, { env })).toEqual({ kind: 'repairsItself' });
+  expect(startupOf({ chart: 12 }, { env })).toEqual({ kind: 'repairsItself', source: 'bitnami' });
 });

@@ -23,6 +23,7 @@ import { quoteCondition } from '../../io/conditions.ts';
 import { conditionOf } from '../../report/report.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
+import { possiblyRemoved } from '../read/removed-pods.ts';
 import type { Subject } from '../read/subject.ts';
 
 export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> = [
@@ -38,7 +39,9 @@ export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> =
 ];
 
 /** The store as the stop rule sees it, with only this pod still to be restarted. */
-export function rolloutOf({ cluster, pod, inspection, operator, removed }: Subject): RolloutContext {
+export function rolloutOf({ cluster, pod, inspection, operator }: Subject): RolloutContext {
+  // `dataEvidence` decides about these, and no plan is made without it.
+  const removed = possiblyRemoved(cluster);
   const restart = { scope: [pod.name], selected: new Set([pod.uid]), nonMembers: nonMemberPods(cluster), removed };
   return asRollout(cluster, { ...restart, ...inspection, operator, failingSince: undefined, now: cluster.context.now });
 }

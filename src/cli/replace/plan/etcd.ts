@@ -1,25 +1,32 @@
 /** An etcd member's ID belongs to its volume, so the old member is removed before the pod starts on an empty one. */
 import type { Message } from '../../../api/advice/message.ts';
-import { sentences, text } from '../../../api/advice/text.ts';
+import { text } from '../../../api/advice/text.ts';
 import { labelOf } from '../../../api/text.ts';
 import type { ClusterAssessment } from '../../../membership/assess/assess.ts';
 import { templateProblem } from '../../../membership/assess/rejoining.ts';
 import { explain } from '../../../membership/diagnose/advice/explain.ts';
 import { alarmAdvice } from '../../../membership/diagnose/pods/alarms.ts';
+import { secondVoterWarning } from '../../../membership/diagnose/pods/start-script.ts';
 import type { Member } from '../../../membership/model/evidence.ts';
 import { podOfMember } from '../../../membership/model/identity.ts';
 import { isDesired } from '../../../membership/model/observation.ts';
 import type { SetFacts } from '../../../membership/model/observation.ts';
 import { peerUrlOf } from '../../../membership/model/peer-address.ts';
+import { restoresSnapshots } from '../../../stores/etcd/bitnami.ts';
 import type { Operator } from '../../operation/operator-facts.ts';
+import { vouchedJoin } from './join-evidence.ts';
 import { unsafe, unverified } from './procedure.ts';
-import type { Objection, Procedure } from './procedure.ts';
+import type { JoinEvidence, Objection, Procedure } from './procedure.ts';
 import { inOrder, requestStep } from '../request.ts';
 import type { Request } from '../request.ts';
 import type { Subject } from '../read/subject.ts';
 
 const peerListEdits =
   'The peer list must name exactly the members and the next pod, so the command stops for each edit of that list.';
+
+const snapshotWarning =
+  'With disasterRecovery, a pod that restarts while too few others are healthy replaces its data with a snapshot. ' +
+  'That includes this pod, if it is released because another voter fails. Take a snapshot first.';
 
 export function etcdProcedure(subject: Subject): Procedure | Objection {
   const { pod, members, workload, cluster, record, request, isLive } = subject;
@@ -29,14 +36,16 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
   const isNext = ({ neverRan, suffrage }: Member) => neverRan === true && (hasFixedPeers || suffrage !== 'Voter');
   const removal = members.find((member) => !isNext(member))?.id;
   const old = removal ?? record?.member;
-  const objection = startupObjection(subject) ?? alarmObjection(old, subject);
+  const joins = joinEvidence(subject);
+  if ('verdict' in joins) return joins;
+  const objection = oldTemplateObjection(subject) ?? alarmObjection(old, subject);
   if (objection) return objection;
   const blocker = blockingVoter(cluster, request);
   // A live member would be removed for nothing.
   if (blocker !== undefined && (hasFixedPeers || isLive)) return unsafe(blocker);
-  const changes = { removal, alarm: cluster.context.state.leader?.view.alarms && old };
+  const changes = { joins, removal, alarm: cluster.context.state.leader?.view.alarms && old };
   if (!hasFixedPeers)
-    return { ...changes, notes: [sentences('The start script adds the empty pod as a new member.', blocker)] };
+    return { ...changes, notes: [...scriptWarnings(subject), ...(blocker === undefined ? [] : [blocker])] };
   const edits = downVoters(cluster).some((voter) => !members.includes(voter)) ? [peerListEdits] : [];
   if (!managesLearner(workload.set, subject.operator))
     return { ...changes, notes: ['The operator adds the empty pod as a learner, and promotes it.', ...edits] };
@@ -57,20 +66,28 @@ export function managesLearner(set: SetFacts, operator: Operator | undefined): b
   return set.startup?.kind === 'joinsFixedPeers' && operator?.addsMembersOf !== set.name;
 }
 
-function startupObjection({ workload: { set }, ordinal, pod, cluster, request }: Subject): Objection | undefined {
-  const problem = templateProblem(set, ordinal, cluster.context);
+function joinEvidence(subject: Subject): JoinEvidence | Objection {
+  const { workload, ordinal, pod, cluster } = subject;
+  const problem = templateProblem(workload.set, ordinal, cluster.context);
   if (problem !== undefined) return unsafe(explain(problem, cluster));
-  if (!request.scriptJoins && (set.startup === undefined || set.startup.kind === 'bootstraps')) {
-    const confirmed = requestStep(set.namespace, { ...request, scriptJoins: true }, { lead: 'Then run' });
-    return unverified(
-      sentences(
-        'The pod template does not show that an empty pod joins the cluster instead of starting a second one.',
-        'Confirm that on an empty volume, the start script runs `member add` and starts etcd with',
-        '`--initial-cluster-state=existing`.',
-        confirmed,
-      ),
-    );
-  }
+  const { startup } = workload.set;
+  if (startup?.kind === 'joinsFixedPeers') return { kind: 'setting', name: '--initial-cluster-state=existing' };
+  if (startup && startup.kind !== 'bootstraps') return { kind: startup.source };
+  const check =
+    `Confirm that on an empty volume, the start script runs \`member add\` for ${pod.name}, even if that pod founded the ` +
+    'cluster, and starts etcd with `--initial-cluster-state=existing`.';
+  return vouchedJoin(subject, restoresSnapshots(workload.container.spec) ? `${snapshotWarning} ${check}` : check);
+}
+
+function scriptWarnings({ workload, cluster, members }: Subject): readonly string[] {
+  const others = cluster.context.raft.voters.filter((id) => members.every((member) => member.id !== id));
+  return [
+    others.length === 1 && secondVoterWarning(workload.set),
+    restoresSnapshots(workload.container.spec) && snapshotWarning,
+  ].filter((warning) => warning !== false);
+}
+
+function oldTemplateObjection({ workload: { set }, ordinal, pod }: Subject): Objection | undefined {
   // Without a `rollingUpdate` block, Kubernetes recreates pods from the old template until the rollout reaches them.
   const keepsTemplate =
     set.strategy !== 'OnDelete' && (ordinal < set.start + set.partition || set.isUnpartitioned === true);

@@ -4,12 +4,14 @@ import { createHash } from 'node:crypto';
 import { render } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { sentences } from '../../../api/advice/text.ts';
-import { counted, someOf } from '../../../api/text.ts';
 import { explain } from '../../../membership/diagnose/advice/explain.ts';
 import { firstFailure } from '../../../membership/model/check.ts';
 import { inTermsOfFlags } from '../../io/arguments.ts';
 import { reaching, viaStatefulSets } from '../../io/steps.ts';
 import { dataRisks, replacementChecks, rolloutOf } from './checks.ts';
+import { dataEvidence, describeData } from './data-evidence.ts';
+import type { DataEvidence } from './data-evidence.ts';
+import { describeJoin } from './join-evidence.ts';
 import { unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
 import { procedures } from './procedures.ts';
@@ -18,6 +20,7 @@ import type { Subject } from '../read/subject.ts';
 export interface Plan {
   /** Changes with the pod, its member and what the user has to accept. */
   readonly id: string;
+  readonly data: DataEvidence;
   readonly procedure: Procedure;
   /** What the store may lose with the volume. */
   readonly losses: readonly string[];
@@ -28,7 +31,9 @@ export interface Plan {
 
 export function planFor(subject: Subject): Plan | Objection {
   const { pod, members, workload, volumes, record } = subject;
-  const procedure = firstFailure(replacementChecks, subject, rolloutOf(subject)) ?? procedures[workload.type](subject);
+  const data = firstFailure(replacementChecks, subject, rolloutOf(subject)) ?? dataEvidence(subject);
+  if ('verdict' in data) return { ...data, message: forUser(data.message, subject) };
+  const procedure = procedures[workload.type](subject);
   if ('verdict' in procedure) return { ...procedure, message: forUser(procedure.message, subject) };
   // A stopped pod cannot list its data.
   const known = subject.wasStopped ? record?.losses : undefined;
@@ -47,12 +52,13 @@ export function planFor(subject: Subject): Plan | Objection {
     .digest('hex')
     .slice(0, 10);
   const notes = [
-    quorumNote(subject, losses.length > 0),
+    describeData(data, subject, losses.length > 0),
     ...warnings(subject),
     ...volumeNotes(subject),
+    describeJoin(procedure.joins),
     ...procedure.notes.map((note) => forUser(note, subject)),
   ];
-  return { id, procedure, losses, unkept, notes };
+  return { id, data, procedure, losses, unkept, notes };
 }
 
 export function lossRefusal(losses: readonly string[]): Message {
@@ -67,19 +73,8 @@ export function forUser(message: Message, { inspection }: Pick<Subject, 'inspect
   return reaching(inTermsOfFlags(message), viaStatefulSets(inspection.given));
 }
 
-function quorumNote({ cluster, members }: Subject, isLossy: boolean): string {
-  const { liveVoters, quorum } = cluster.context.raft;
-  const others = liveVoters.filter((id) => !members.some((member) => member.id === id)).length;
-  return `${counted(others, 'other voter')} ${others === 1 ? 'is' : 'are'} live (quorum: ${quorum})${isLossy ? '' : ', with all committed data'}.`;
-}
-
-function warnings({ pod, members, isStranded, removed, record }: Subject): readonly string[] {
-  const isRemovedByUs = record?.podUid === pod.uid && record.member !== undefined;
+function warnings({ pod, isStranded }: Subject): readonly string[] {
   return [
-    members.length === 0 &&
-      !isRemovedByUs &&
-      `Pod ${pod.name} is not a member. If it ever ran as a cluster of its own, back up its volume first.`,
-    removed.length > 0 && `Most pods are not members (${someOf(removed)}). Check that the cluster has your data.`,
     isStranded &&
       `The node of ${pod.name} does not respond, so the pod is force-deleted. Make sure that the node is off.`,
   ].filter((warning) => warning !== false);

@@ -29,6 +29,8 @@ export function previewOf(subject: Subject, acceptsLosses: boolean, isForScript:
   const { id, losses, unkept, notes } = plan;
   const isLossy = losses.length > 0;
   if (isLossy && !acceptsLosses) return { ...refused(pod, unsafe(lossRefusal(losses))), losses };
+  const isStated = plan.data.kind === 'vouched' || ['declared', 'vouched'].includes(plan.procedure.joins.kind);
+  const safety = isStated ? 'is safe now, if what you state is true' : 'is safe now';
   const flags = [
     ...(isLossy || unkept.length > 0 ? ['--accept-data-loss'] : []),
     ...(isForScript ? ['--yes', '--no-wait', `--plan=${id}`] : []),
@@ -36,7 +38,7 @@ export function previewOf(subject: Subject, acceptsLosses: boolean, isForScript:
   return {
     pod,
     verdict: 'healthy',
-    summary: `Replacing ${pod} ${isLossy ? 'keeps quorum, but may lose data' : 'is safe now'}.`,
+    summary: `Replacing ${pod} ${isLossy ? 'keeps quorum, but may lose data' : safety}.`,
     notes: [...notes, ...unkept, ...losses.map((loss) => text`Accepted: ${loss}`)],
     ...(isLossy && { losses }),
     plan: id,

@@ -1,4 +1,5 @@
 import type { Message } from '../../../api/advice/message.ts';
+import type { StartScript } from '../../../membership/model/startup.ts';
 import type { Subject } from '../read/subject.ts';
 
 /** Why a member must not be replaced now. `unknown` if its safety could not be determined. */
@@ -7,8 +8,19 @@ export interface Objection {
   readonly message: Message;
 }
 
+/** Why the empty pod is expected to join. */
+export type JoinEvidence =
+  /** The server itself gets this flag or variable. */
+  | { readonly kind: 'setting'; readonly name: string }
+  /** A property of the store. */
+  | { readonly kind: 'neverBootstraps' | 'needsQuorum' }
+  | { readonly kind: StartScript['source'] }
+  /** The user has passed `--script-joins`. */
+  | { readonly kind: 'vouched' };
+
 /** What a store needs besides a new volume and a new pod. */
 export interface Procedure {
+  readonly joins: JoinEvidence;
   /** How the empty pod becomes a member, and what the user has to do for that. */
   readonly notes: readonly Message[];
   /** What the store may lose, beyond what its `DataPolicy` reports. */

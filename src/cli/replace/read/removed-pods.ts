@@ -1,40 +1,54 @@
-import { persistentVolumeClaims } from '../../../kube/resource.ts';
+/**
+ * A leader that omits desired pods may have removed their members, as preStop hooks do in a scale to zero. Or it started on an
+ * empty volume, and the omitted pods have the data. No query tells these apart.
+ */
+import type { ClusterAssessment } from '../../../membership/assess/assess.ts';
 import { podOfMember } from '../../../membership/model/identity.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
-import type { SetFacts } from '../../../membership/model/observation.ts';
-import type { Context } from '../../../membership/state/context.ts';
+import { votingSets } from '../../../membership/plan/disruption/budget/guard-context.ts';
 import { quorumOf } from '../../../membership/views/quorum.ts';
-import { pvcsOf } from '../../../membership/views/volumes.ts';
-import { parseTime } from '../../../ports/wall-time.ts';
-import type { Api } from '../../kube/api.ts';
+import type { StoredCluster } from '../../report/from-raft-cluster.ts';
+import type { Request } from '../request.ts';
 
-/** The controller creates the PVCs of parallel pods within this many milliseconds. */
-const creationSpread = 60_000;
+export type RemovalEvidence =
+  /** The operator removed their members, and has verified this leader against the cluster's history. */
+  { readonly kind: 'recorded'; readonly raftCluster: string } | { readonly kind: 'vouched' };
 
-/**
- * A leader that omits most pods is presumed to lead a stray cluster, which an empty pod has started. But preStop hooks that
- * remove their members leave the same picture after a scale to zero. Returns the omitted pods if the evidence is for that:
- * none of them runs a member, and a live voter's PVC is at least as old as theirs.
- */
-export async function readRemovedPods(api: Api, set: SetFacts, context: Context): Promise<readonly string[]> {
-  const { raft, state, settings, traits } = context;
-  const desired = desiredPodsOf(set);
-  const omitted = desired.filter((pod) => raft.configuration.every(({ name }) => podOfMember(name, settings) !== pod));
-  if (traits.rejoins || !state.committed || omitted.length < quorumOf(desired.length)) return [];
-  if (raft.views.some(({ pod }) => omitted.includes(pod))) return [];
-  const live = raft.views.filter(({ view }) => raft.liveVoters.includes(view.memberId)).map(({ pod }) => pod);
-  const oldest = async (pods: readonly string[]) =>
-    oldestPvc(
-      api,
-      settings.namespace,
-      pods.flatMap((pod) => pvcsOf(set, pod)),
-    );
-  const [ofLive, ofOmitted] = await Promise.all([oldest(live), oldest(omitted)]);
-  return ofLive < Infinity && ofLive <= ofOmitted + creationSpread ? omitted : [];
+export function removalEvidence(
+  pods: readonly string[],
+  { context: { state } }: ClusterAssessment,
+  raftCluster: StoredCluster | undefined,
+  request: Request,
+): RemovalEvidence | undefined {
+  const { removals = [], leaderPodUid } = raftCluster?.status ?? {};
+  const isCurrent = state.leader !== undefined && state.leader.podUid === leaderPodUid;
+  if (
+    raftCluster &&
+    isCurrent &&
+    pods.every((pod) => removals.some((removal) => removal.pod === pod && removal.result === 'Removed'))
+  )
+    return { kind: 'recorded', raftCluster: raftCluster.name };
+  return request.othersHaveData === true ? { kind: 'vouched' } : undefined;
 }
 
-/** In wall milliseconds. Infinity if none exists. */
-async function oldestPvc(api: Api, namespace: string, names: readonly string[]): Promise<number> {
-  const pvcs = await Promise.all(names.map(async (name) => api.find(persistentVolumeClaims, { namespace, name })));
-  return Math.min(...pvcs.map((pvc) => parseTime(pvc?.metadata.creationTimestamp ?? '') ?? Infinity));
+export function votingPods(cluster: ClusterAssessment): readonly string[] {
+  return votingSets(cluster).flatMap(desiredPodsOf);
+}
+
+/** Those of `votingPods` without a member that has run in this cluster. */
+export function omittedPods(cluster: ClusterAssessment): readonly string[] {
+  const { raft, settings } = cluster.context;
+  const started = raft.configuration.filter(({ neverRan }) => neverRan !== true);
+  return votingPods(cluster).filter((pod) => started.every(({ name }) => podOfMember(name, settings) !== pod));
+}
+
+/**
+ * The omitted pods, if they are so many that the stop rule takes the leader for a stray one, and nothing shows that it is.
+ * Acting on that needs `removalEvidence`.
+ */
+export function possiblyRemoved(cluster: ClusterAssessment): readonly string[] {
+  const { raft, state, traits } = cluster.context;
+  const omitted = omittedPods(cluster);
+  if (traits.rejoins || !state.committed || omitted.length < quorumOf(votingPods(cluster).length)) return [];
+  return raft.views.some(({ pod }) => omitted.includes(pod)) ? [] : omitted;
 }

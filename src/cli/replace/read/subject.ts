@@ -27,7 +27,6 @@ import { readOperator } from '../../operation/operator-facts.ts';
 import type { Operator } from '../../operation/operator-facts.ts';
 import { findPod, isHeld } from '../hold.ts';
 import type { ReplacementRecord } from '../record.ts';
-import { readRemovedPods } from './removed-pods.ts';
 import type { Request } from '../request.ts';
 import { readVolumes } from './volumes.ts';
 import type { Volumes } from './volumes.ts';
@@ -55,8 +54,6 @@ export interface Subject {
   readonly wasStopped: boolean;
   /** It is retired now, and gets its new volume only after other pods. */
   readonly staysStopped?: boolean;
-  /** See `readRemovedPods`. */
-  readonly removed: readonly string[];
   readonly request: Request;
   readonly record: ReplacementRecord | undefined;
   readonly raftCluster: StoredCluster | undefined;
@@ -76,22 +73,19 @@ export async function readSubject(
   const workload = workloadOf(name, inspection);
   const pod = snapshot.pods.get(name);
   if (!pod || !hasPod(name, inspection)) throw missingPod(name, workload);
-  const sets = [...snapshot.sets.keys()];
   const stopped = pod.terminating && record?.podUid === pod.uid ? record : undefined;
-  const [object, volumes, isNodeDown, raftClusters, operator, replicaPlacement, removed] = await Promise.all([
+  const [object, volumes, isNodeDown, raftCluster, operator, replicaPlacement] = await Promise.all([
     findPod(api, namespace, name),
     // The PVC of an unscheduled pod is deleted at once, and the controller creates the new one while that pod is still held.
     readVolumes(api, workload, pod, stopped?.pvcUids),
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
-    raftClustersNear(api, namespace, sets),
+    findRaftCluster(session, inspection),
     readOperator(api, snapshot),
     readPlacement(session, inspection, { withConsumers: true, withHidden: true }),
-    readRemovedPods(api, workload.set, context),
   ]);
   if (object?.metadata.uid !== pod.uid)
     throw new KubeError('conflict', `Pod ${name} was deleted while it was read. Try again.`, { status: 409 });
   const members = context.raft.configuration.filter((member) => podOfMember(member.name, context.settings) === name);
-  const raftCluster = raftClusters.find((each) => managesAny(each, sets));
   const isStranded = isNodeDown || isOverdue(object, clock.now().wall);
   return {
     inspection,
@@ -107,12 +101,20 @@ export async function readSubject(
     isHeld: isHeld(object),
     hasStopped: pod.terminating && (isStranded || object.metadata.deletionGracePeriodSeconds === 0),
     wasStopped: isHeld(object) && stopped?.wasLive === true,
-    removed,
     request,
     record,
-    raftCluster: raftCluster && readRaftCluster(raftCluster),
+    raftCluster,
     operator,
   };
+}
+
+export async function findRaftCluster(
+  { api, namespace }: Session,
+  { snapshot }: Inspection,
+): Promise<StoredCluster | undefined> {
+  const sets = [...snapshot.sets.keys()];
+  const found = (await raftClustersNear(api, namespace, sets)).find((each) => managesAny(each, sets));
+  return found && readRaftCluster(found);
 }
 
 /** The StatefulSet that is meant to run this pod. Throws `CommandError` if there is none. */

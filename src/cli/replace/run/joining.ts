@@ -20,7 +20,7 @@ export interface Joining {
   readonly set: SetFacts;
   readonly record: ReplacementRecord;
   readonly request: Request;
-  /** See `readRemovedPods`. */
+  /** The omitted pods for which there is `RemovalEvidence`. */
   readonly removed: readonly string[];
   /** The pod has had the time that a healthy one takes. */
   readonly isOverdue: boolean;

@@ -16,11 +16,11 @@ import { planFor } from '../plan/plan.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Objection } from '../plan/procedure.ts';
 import type { ReplacementRecord } from '../record.ts';
-import { readRemovedPods } from '../read/removed-pods.ts';
+import { possiblyRemoved, removalEvidence } from '../read/removed-pods.ts';
 import type { Request } from '../request.ts';
 import { nextStep, retire } from './steps.ts';
 import type { Action, Wait } from './steps.ts';
-import { hasPod, readSubject, workloadOf } from '../read/subject.ts';
+import { findRaftCluster, hasPod, readSubject, workloadOf } from '../read/subject.ts';
 import type { Subject } from '../read/subject.ts';
 
 export interface Round {
@@ -54,11 +54,21 @@ async function ownNext(pod: string, round: Round): Promise<Next> {
   const record = records.get(pod);
   if (record && (await isReplaced(session.api, record, inspection))) {
     const { set } = workloadOf(pod, inspection);
-    const removed = await readRemovedPods(session.api, set, inspection.context);
+    const removed = await readRemovedPods(pod, round);
     return { pod, step: nextJoiningStep({ ...round, set, record, removed }), isJoining: true };
   }
   if (hasPod(pod, inspection)) return planned(pod, round, false, nextStep);
   return { pod, step: { kind: 'Wait', message: whyAwaited(pod, poll, true) ?? '' } };
+}
+
+async function readRemovedPods(
+  replaced: string,
+  { session, poll, inspection, request }: Round,
+): Promise<readonly string[]> {
+  const pods = possiblyRemoved(poll.cluster);
+  if (pods.length === 0) return [];
+  const others = pods.filter((pod) => pod !== replaced);
+  return removalEvidence(others, poll.cluster, await findRaftCluster(session, inspection), request) ? pods : [];
 }
 
 async function planned(

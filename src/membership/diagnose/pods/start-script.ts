@@ -6,7 +6,7 @@ import { counted } from '../../../api/text.ts';
 import { isStarting } from '../../assess/non-members.ts';
 import { waitsForPeers } from '../../assess/rejoining.ts';
 import { podName } from '../../model/observation.ts';
-import type { PodOrdinal } from '../../model/observation.ts';
+import type { PodOrdinal, SetFacts } from '../../model/observation.ts';
 import type { TemplateCannotJoin, TooFewLivePods } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { failureOf, whyNotRunning } from '../../views/not-running.ts';
@@ -49,9 +49,16 @@ export function fewerPodsAdvice({ set, live, fewerReplicas }: TooFewLivePods, co
   const back = { condition: `Once all ${fewerReplicas} pods are live voters`, lead: 'run', isSequel: true } as const;
   return sentences(
     state,
+    live === 1 && secondVoterWarning(set),
     step(scaleTo(set.name, fewerReplicas, context), { lead: 'To let one pod join at a time, run' }),
     step(scaleTo(set.name, set.replicas, context), back),
   );
+}
+
+/** A script adds a voter, which a sole voter needs for quorum at once. With its trial start, Bitnami's chart 8 took 134 s. */
+export function secondVoterWarning({ startup }: Pick<SetFacts, 'startup'>): string {
+  const isSlow = startup?.kind === 'addsItself' && startup.source === 'bitnami';
+  return `Writes stop while the second voter joins${isSlow ? ', which can take over 2 minutes' : ''}.`;
 }
 
 /** For a member whose pod runs, but not its server. Kubernetes reports no crash until a liveness probe kills the script. */

@@ -4,6 +4,7 @@ import { replace } from '../../../../src/cli/commands/replace.ts';
 import type { ReplaceFlags } from '../../../../src/cli/commands/replace.ts';
 import type { Session } from '../../../../src/cli/kube/session.ts';
 import type { Clock } from '../../../../src/ports/clock.ts';
+import { scriptDeclaration } from '../../../testbed/etcd-startup.ts';
 import { screen } from '../../screen.ts';
 import { ApiServer, store } from './api-server.ts';
 import type { Writer } from './api-server.ts';
@@ -209,13 +210,19 @@ function statefulSet(setup: Setup) {
 export function templateOf({ start = 'adds', hasEmptyDir }: Setup, peers: readonly string[]) {
   const etcd = ['etcd', '--data-dir=/data', `--initial-cluster=${peers.map((pod) => `${pod}=url`).join(',')}`];
   const commands = {
-    adds: ['sh', '-c', `etcdctl member add; exec ${etcd.join(' ')}`],
-    repairs: ['sh', '-c', `rm -rf /data/member; etcdctl member add; exec ${etcd.join(' ')}`],
+    adds: ['sh', '-c', `. /join.sh; exec ${etcd.join(' ')}`],
+    repairs: ['sh', '-c', `. /join.sh; exec ${etcd.join(' ')}`],
     fixed: [...etcd, '--initial-cluster-state=existing'],
     bootstraps: etcd,
     file: ['etcd', '--data-dir=/data', '--config-file=/etc/etcd.yaml'],
   };
+  const env = scriptDeclaration({
+    startup: start === 'repairs' ? 'readdsItself' : 'sample',
+    addsItself: start === 'adds',
+  });
   const volumeMounts = [{ name: 'data', mountPath: '/data' }];
   const volumes = hasEmptyDir === true ? [{ name: 'data', emptyDir: {} }] : [];
-  return { spec: { containers: [{ name: 'etcd', image: 'etcd', command: commands[start], volumeMounts }], volumes } };
+  return {
+    spec: { containers: [{ name: 'etcd', image: 'etcd', command: commands[start], env, volumeMounts }], volumes },
+  };
 }

@@ -65,7 +65,21 @@ resume() {
   fi
 }
 
-# The images start etcd once more for this. The loop ends with the server, which takes over this shell's process ID.
+# Runs the new voter until the cluster responds, and stops it again. A sole voter has no quorum without it, so if this server
+# exits, writes stop for all 12 attempts. These keep the timing of the images.
+trial_start() {
+  serve &
+  trial=$!
+  sleep 3
+  for _ in $(seq 12); do
+    if ctl member list > /dev/null; then break; fi
+    sleep 5
+  done
+  kill "$trial" || true
+  wait "$trial" || true
+}
+
+# The images do this during the trial start. The loop ends with the server, which takes over this shell's process ID.
 store_id_in_background() {
   healthy=$ETCD_ADVERTISE_CLIENT_URLS
   while [ ! -s "$id_file" ] && sleep 1 && kill -0 $$; do

@@ -8,7 +8,7 @@ import type { Loss } from '../rollout/data-checks.ts';
 
 /** A restart that a user requested. */
 export interface Restart {
-  /** Desired pods whose member the operator has removed, and that are therefore not presumed to be voters. */
+  /** Desired pods whose member is taken to have been removed, and that are therefore not presumed to be voters. */
   readonly removed?: readonly string[];
   /** The pods that must be live members when it ends. */
   readonly scope: readonly string[];

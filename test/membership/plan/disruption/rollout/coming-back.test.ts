@@ -57,7 +57,12 @@ test.each<[string, Change, string | undefined, Partial<SetFacts>?]>([
     (world) => stop(world.pod('arc-1', updated(1)), 'arc-2'),
     'arc-2 after 30s',
   ],
-  ['has a start script that replaces its member', () => {}, 'arc-2 after 0s', { startup: { kind: 'repairsItself' } }],
+  [
+    'has a start script that replaces its member',
+    () => {},
+    'arc-2 after 0s',
+    { startup: { kind: 'repairsItself', source: 'declared' } },
+  ],
 ])(
   'in a store that takes no empty pod back, a rollout decides on a pod without a PVC that %s',
   (...[, change, eviction, set]) => {
