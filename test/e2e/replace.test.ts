@@ -17,13 +17,19 @@ import * as etcd from './replace/etcd.ts';
 import * as interruptions from './replace/interruptions.ts';
 import { natsShortCopy } from './replace/nats-copies.ts';
 import * as nats from './replace/nats.ts';
+import { storageCases } from './replace/storage.ts';
 import { twoOfFive, twoOfFiveInOrder, twoOfFiveWithFixedPeers } from './replace/two-of-five.ts';
+import { unfinishedCases } from './replace/unfinished.ts';
 import * as vault from './replace/vault.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries, and every wait has its own deadline. */
 const timeout = 1_500_000;
 
 const cases = [
+  ...storageCases,
+  ...unfinishedCases,
+  ['etcd', 'given up, before and after the removal', interruptions.givenUp],
+  ['etcd', 'killed, and then a second voter fails', interruptions.killedBeforeVoterFails],
   ['etcd', 'a damaged first pod', etcd.damagedFirstPod],
   ['etcd', 'every pod moves to another storage class', etcd.everyPodMoves],
   ['etcd', 'a fixed peer list, and a pod that is stuck Terminating', etcd.fixedPeersOnDeadNode],

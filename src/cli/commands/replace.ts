@@ -28,6 +28,7 @@ export interface ReplaceFlags extends StoreFlags, PlanFlags {
   readonly pod: readonly string[];
   readonly yes?: true;
   readonly scriptJoins?: true;
+  readonly othersHaveData?: true;
   readonly volumeFits?: true;
   readonly abort?: true;
   readonly wait?: boolean;
@@ -79,7 +80,13 @@ export async function replace(session: Session, targets: Targets, flags: Replace
 }
 
 function requestOf(targets: Targets, flags: ReplaceFlags): Request {
-  return { store: targetWords(targets, flags), pods: inOrder(flags.pod), scriptJoins: !!flags.scriptJoins };
+  return {
+    store: targetWords(targets, flags),
+    pods: inOrder(flags.pod),
+    scriptJoins: !!flags.scriptJoins,
+    volumeFits: !!flags.volumeFits,
+    othersHaveData: !!flags.othersHaveData,
+  };
 }
 
 async function planAndRun(run: Run, targets: Targets): Promise<string> {

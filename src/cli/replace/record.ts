@@ -14,6 +14,8 @@ const recordSchema = z.object({
   volumeUids: z.record(z.string(), z.string()).optional(),
   /** Set before the first request that changes the members, which cannot be taken back. */
   changesMembers: z.boolean().optional(),
+  /** The user passed `--others-have-data`, which a run that only waits for the new pod need not repeat. */
+  othersHaveData: z.boolean().optional(),
   /** The old member, if it has to be removed. */
   member: z.string().optional(),
   peerUrl: z.string().optional(),

@@ -11,14 +11,17 @@ export interface Request {
   readonly scriptJoins: boolean;
   /** The user has confirmed that the live members have the data, although they omit many of the pods. */
   readonly othersHaveData?: boolean;
+  /** The user has confirmed that the pods get empty volumes that are large enough. */
+  readonly volumeFits?: boolean;
 }
 
 /** The command for this request, with more flags. */
 export function requestStep(namespace: string, request: Request, wording: Wording, more: readonly string[] = []): Step {
-  const { store, pods, scriptJoins, othersHaveData } = request;
+  const { store, pods, scriptJoins, othersHaveData, volumeFits } = request;
   const flags = [
     ...(scriptJoins ? ['--script-joins'] : []),
     ...(othersHaveData === true ? ['--others-have-data'] : []),
+    ...(volumeFits === true ? ['--volume-fits'] : []),
     ...more,
   ];
   return step({ kind: 'RunReplacement', namespace, store, pods, flags }, wording);

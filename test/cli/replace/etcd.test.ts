@@ -40,7 +40,7 @@ describe('the preview for etcd', () => {
   test('only the PVC with the data is replaced', async () => {
     const volumeClaimTemplates = [claim('audit'), claim('data', { storageClassName: 'fast' })];
     const { notes } = await preview('db-1', { set: { volumeClaimTemplates } });
-    expect(notes.join(' ')).toMatch(/data-db-1 gets the storage class fast\. PVC audit-db-1 is kept/);
+    expect(notes.join(' ')).toMatch(/data-db-1 gets the storage class fast\..* PVC audit-db-1 is kept/);
   });
 
   test('a user who may not read volumes and nodes gets a warning, and a command that accepts the loss', async () => {

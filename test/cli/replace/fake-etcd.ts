@@ -113,6 +113,13 @@ export async function etcd(store: Etcd = {}) {
       spec: { volumeName: `pv-${n}` },
     })),
     persistentvolumes: ordinals.map((n) => ({ metadata: metadataOf(`pv-${n}`) })),
+    storageclasses: ['standard', 'fast'].map((name) => ({
+      metadata: {
+        ...metadataOf(name),
+        annotations: { 'storageclass.kubernetes.io/is-default-class': String(name === 'standard') },
+      },
+      provisioner: 'disks.example.com',
+    })),
     nodes: [
       {
         metadata: metadataOf('node'),

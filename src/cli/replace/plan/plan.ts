@@ -15,6 +15,7 @@ import { describeJoin } from './join-evidence.ts';
 import { unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
 import { procedures } from './procedures.ts';
+import { volumeNotes } from './volume-notes.ts';
 import type { Subject } from '../read/subject.ts';
 
 export interface Plan {
@@ -54,7 +55,7 @@ export function planFor(subject: Subject): Plan | Objection {
   const notes = [
     describeData(data, subject, losses.length > 0),
     ...warnings(subject),
-    ...volumeNotes(subject),
+    ...volumeNotes(volumes),
     describeJoin(procedure.joins),
     ...procedure.notes.map((note) => forUser(note, subject)),
   ];
@@ -78,14 +79,4 @@ function warnings({ pod, isStranded }: Subject): readonly string[] {
     isStranded &&
       `The node of ${pod.name} does not respond, so the pod is force-deleted. Make sure that the node is off.`,
   ].filter((warning) => warning !== false);
-}
-
-function volumeNotes({ volumes: { data, others } }: Subject): readonly string[] {
-  return [
-    ...data.flatMap(({ name, volume, nextClass }) => [
-      volume !== undefined && `PersistentVolume ${volume.name} is kept as a backup until you delete it.`,
-      nextClass !== undefined && `The new PVC ${name} gets the storage class ${nextClass}.`,
-    ]),
-    ...others.map((name) => `PVC ${name} is kept. If it ties the pod to a dead node, delete it too.`),
-  ].filter((note) => note !== false);
 }

@@ -88,8 +88,8 @@ function withoutSpare(
 ): NextVolume | Unfit {
   const provisioner = oldVolume?.metadata.annotations?.['pv.kubernetes.io/provisioned-by'];
   if (className === '' && provisioner !== undefined) return { kind: 'provisioned', provisioner };
-  if (className === '' && oldClaim.spec?.volumeName === undefined)
-    return { kind: 'unchecked', cause: 'The old PVC has no storage class and no volume.' };
+  if (className === '' && !oldVolume)
+    return { kind: 'unchecked', cause: 'The old PVC has no storage class, and no volume that can be read.' };
   const isErased = provisioner !== undefined && oldVolume?.spec?.persistentVolumeReclaimPolicy === 'Delete';
   if (storageClass?.provisioner === noProvisioner && isErased && fits(oldVolume, claim, className))
     return { kind: 'oldDisk', volume: oldVolume.metadata.name };

@@ -77,7 +77,7 @@ export async function readSubject(
   const [object, volumes, isNodeDown, raftCluster, operator, replicaPlacement] = await Promise.all([
     findPod(api, namespace, name),
     // The PVC of an unscheduled pod is deleted at once, and the controller creates the new one while that pod is still held.
-    readVolumes(api, workload, pod, stopped?.pvcUids),
+    readVolumes(api, workload, pod, stopped?.pvcUids, request.volumeFits),
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
     findRaftCluster(session, inspection),
     readOperator(api, snapshot),

@@ -54,7 +54,7 @@ async function ownNext(pod: string, round: Round): Promise<Next> {
   const record = records.get(pod);
   if (record && (await isReplaced(session.api, record, inspection))) {
     const { set } = workloadOf(pod, inspection);
-    const removed = await readRemovedPods(pod, round);
+    const removed = await readRemovedPods(record, round);
     return { pod, step: nextJoiningStep({ ...round, set, record, removed }), isJoining: true };
   }
   if (hasPod(pod, inspection)) return planned(pod, round, false, nextStep);
@@ -62,11 +62,11 @@ async function ownNext(pod: string, round: Round): Promise<Next> {
 }
 
 async function readRemovedPods(
-  replaced: string,
+  { pod: replaced, othersHaveData }: ReplacementRecord,
   { session, poll, inspection, request }: Round,
 ): Promise<readonly string[]> {
   const pods = possiblyRemoved(poll.cluster);
-  if (pods.length === 0) return [];
+  if (pods.length === 0 || othersHaveData === true) return pods;
   const others = pods.filter((pod) => pod !== replaced);
   return removalEvidence(others, poll.cluster, await findRaftCluster(session, inspection), request) ? pods : [];
 }

@@ -81,6 +81,7 @@ function recordFor(subject: Subject, plan: Plan): Omit<ReplacementRecord, 'updat
     changesMembers: isChangeNext || record?.changesMembers === true || member !== removal,
     ...(member !== undefined && { member }),
     ...(peerUrl !== undefined && { peerUrl }),
+    ...(plan.data.kind === 'vouched' && { othersHaveData: true }),
     role: record?.role ?? roleOf(subject),
     wasLive: pod.terminating ? subject.wasStopped : subject.isLive,
     losses: plan.losses,
