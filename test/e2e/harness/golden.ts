@@ -84,9 +84,10 @@ function renderSnapshot(id: string, { table, description: whole }: Output): stri
   // So have the pause of the delay, the stored silence and the deadlines, which change while a snapshot is taken.
   const description = whole
     .replaceAll(' The removal delay is paused meanwhile.', '')
-    .replaceAll(/^( +)(?:Silence|Waits):\n(?:\1 .*\n)*/gm, '')
+    .replaceAll(/^( +)(?:Silence|Waits):\n(?:\1 .*\n?)*/gm, '')
     .replace(/^ {2}Findings:\n(?: {4}.*\n)*/m, '')
-    .replace(/^ {2}Cold Start: +true\n/m, '');
+    .replace(/^ {2}Cold Start: +true\n/m, '')
+    .trimEnd();
   if (!keptWhole.has(id)) return summarizeSnapshot(table, description);
   return `$ kubectl get raft -o wide\n${table}\n\n$ kubectl describe raft\n${description}`;
 }

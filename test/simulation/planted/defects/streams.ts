@@ -142,7 +142,7 @@ export const streamDefects: readonly Defect[] = [
     find: 'replicasOf(id, raft)?.isCurrent !== true',
     replace: 'replicasOf(id, raft) === undefined',
   }),
-  defect('the budget ignores a dead voter', 'its streams have no replica to spare', '63c', {
+  defect('the budget ignores a dead voter', 'its streams have no replica to spare', '63a', {
     file: budget,
     find: '  if (policy.impairedVoters(context).length > 0) return 0;\n',
     replace: '',

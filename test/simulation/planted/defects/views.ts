@@ -182,7 +182,7 @@ export const viewDefects: readonly Defect[] = [
         replace: 'unchangedFor(-Infinity)',
       },
     ],
-    likely: '65k',
+    likely: '65p',
   },
   {
     name: 'an address in another namespace counts as local',

@@ -201,6 +201,21 @@ const backAfterOutage = scenario(
   },
 );
 
+const shortDelay = scenario(
+  '65p',
+  'a member reaches a new leader just after a delay of 10 s, within two heartbeats',
+  { store: 'Arc' },
+  async (stage) => {
+    const node = await scaleAwayFrozen(stage);
+    await stage.pass(5_000);
+    await stage.store.leadBy('arc-1');
+    await stage.pass(6_000);
+    node.thaw();
+    await stage.verdict('arc-4', 'Blocked', 'StillAlive');
+    stage.expectDeletes([]);
+  },
+);
+
 export const breaks: readonly Scenario[] = [
   wakeUp('65a', 0),
   decommissioned,
@@ -217,6 +232,7 @@ export const breaks: readonly Scenario[] = [
   heardWithoutOperator,
   desiredWithoutOperator,
   backAfterOutage,
+  shortDelay,
 ];
 
 /** Stops two more voters for a whole delay. */
