@@ -28,6 +28,13 @@ export const simulatedSeeds: readonly KnownFailure[] = [
       'The process outlives its pod by 5 s, in which no read of the leader succeeds. The first report cannot date that ' +
       'contact, and the first 15 s of a delay allow for this. The member had stopped when it was removed.',
   },
+  {
+    seed: 4848,
+    failure: /^L: arc-10 sent after the cluster had settled/,
+    reason:
+      'The wall clock of an operator jumps an hour ahead, so it reports a scaling step as overdue, which L takes for the ' +
+      'end. The step follows a second later, and is safe. Deadlines use wall time, so that they survive a failover.',
+  },
   { seed: -841_122, failure: /^L3: the fixed template does not reach arc-reader-0:/, reason: unknownHistory },
   { seed: -842_379, failure: /^L3: the fixed template does not reach arc-1-10:/, reason: unknownHistory },
   { seed: -842_058, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },

@@ -71,7 +71,7 @@ export function absencesIn(
     if (!isGone(set, ordinal, facts.pods) || acceptedSets.get(name)?.uid !== set.uid) continue;
     const absence = { pod: podName(name, ordinal), set: name, setUid: set.uid, ordinal };
     const isListed = facts.cluster.status.members?.some((row) => row.statefulSet === name && row.ordinal === ordinal);
-    absences.set(ordinalKey(name, ordinal), isListed === true ? absence : { ...absence, wasUnlisted: true });
+    absences.set(ordinalKey(name, ordinal), isListed === true ? absence : { ...absence, mayBeOlder: true });
   }
   for (const named of decommissioned(context)) {
     const target = targetOf({ ...named, kind: 'voter', address: '' }, facts, settings);
@@ -85,7 +85,13 @@ export function absencesIn(
 }
 
 /** A lost disk is not tied to a pod or StatefulSet, so their events do not reset its timer. */
-const diskAbsence: Absence = { pod: undefined, set: undefined, setUid: undefined, ordinal: undefined };
+const diskAbsence: Absence = {
+  pod: undefined,
+  set: undefined,
+  setUid: undefined,
+  ordinal: undefined,
+  mayBeOlder: true,
+};
 
 function lostDisksIn(
   { facts, settings, raft }: Pick<Context, 'facts' | 'settings' | 'raft'>,

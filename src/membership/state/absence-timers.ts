@@ -20,8 +20,8 @@ export interface Absence {
   /** Undefined if the StatefulSet did not exist when the timer started. */
   readonly setUid: string | undefined;
   readonly ordinal: number | undefined;
-  /** The status listed no member for the pod when the timer started, so the pod may have been gone for longer. */
-  readonly wasUnlisted?: true;
+  /** It may have begun before its timer, because only a poll shows a lost disk, or a member that the status lacks. */
+  readonly mayBeOlder?: true;
 }
 
 /** Keyed by `ordinalKey`, by `idKey` for a decommissioned ID, or by `diskKey` for a lost disk. */

@@ -75,14 +75,14 @@ export function continueSilenceTimers(
   const isVerified = inputs.state.leader !== undefined;
   const continued = new Map(isVerified ? [] : timers.silenceTimers);
   for (const subject of subjects.filter(({ id }) => isVerified || leader.view.records.has(id))) {
-    const { since: absentSince, wasUnlisted = false } = timers.absenceTimers.get(subject.absenceKey) ?? {};
+    const { since: absentSince, mayBeOlder = false } = timers.absenceTimers.get(subject.absenceKey) ?? {};
     if (absentSince === undefined) continue;
     const before = inheritedTimer(subject, absentSince, timers);
     // A response that was requested before the absence began says nothing about it.
     const timer =
       leader.queriedAt < absentSince
         ? before
-        : afterReport(subject, before, { leader, absentSince, wasUnlisted, awake }, inputs);
+        : afterReport(subject, before, { leader, absentSince, mayBeOlder, awake }, inputs);
     if (timer) continued.set(subject.id, timer);
   }
   return continued;
@@ -121,7 +121,7 @@ function inheritedTimer(subject: Subject, absentSince: number, timers: Timers): 
 interface Poll {
   readonly leader: PodView;
   readonly absentSince: number;
-  readonly wasUnlisted: boolean;
+  readonly mayBeOlder: boolean;
   readonly awake: Awake | undefined;
 }
 
@@ -172,10 +172,10 @@ function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inpu
 }
 
 function followsBreak(next: Report, before: SilenceTimer, poll: Poll, traits: StoreTraits): boolean {
-  const { absentSince, awake, wasUnlisted } = poll;
+  const { absentSince, awake, mayBeOlder } = poll;
   if (awake && awake.since > before.report.respondedAt) return true;
   // The election that a scale-down itself causes is let pass.
-  if (!wasUnlisted && next.queriedAt - absentSince <= longestGap && before.resumedAt === undefined) return false;
+  if (!mayBeOlder && next.queriedAt - absentSince <= longestGap && before.resumedAt === undefined) return false;
   // No report shows what a former leader heard last.
   if (before.report.leadership !== next.leadership) return true;
   const last = before.report;

@@ -48,6 +48,7 @@ test.each([
   ['a closed budget selects a voter that has started a cluster of its own', -842_059],
   ['a Lease that is lost and regained between two reconciles is a break', 577],
   ['an election is a break for a member that was just added', 1528],
+  ['an election is a break for a member whose volume was just lost', 588],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);

@@ -10,9 +10,9 @@ export const lostDisks: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/state/silence-timers.ts',
-        find: '{ leader, absentSince, wasUnlisted, awake }, inputs);',
+        find: '{ leader, absentSince, mayBeOlder, awake }, inputs);',
         replace:
-          "{ leader: subject.absenceKey.startsWith('disk:') ? { ...leader, view: { ...leader.view, records: new Map([[subject.id, { isConnected: false }]]) } } : leader, absentSince, wasUnlisted, awake }, inputs);",
+          "{ leader: subject.absenceKey.startsWith('disk:') ? { ...leader, view: { ...leader.view, records: new Map([[subject.id, { isConnected: false }]]) } } : leader, absentSince, mayBeOlder, awake }, inputs);",
       },
     ],
     likely: '48f',
