@@ -9,6 +9,8 @@ import { repeated } from '../harness/repeated.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
 
+/** The Arc emulator gets its seeds from a flag, and not from the variable that the chart sets. */
+const seedsKnown = ' --script-joins';
 const waitOptions = { timeout: 60_000, interval: 250 };
 
 /** Replaces the pod after `fault` while a client writes, and then reads every acknowledged record from that pod. */
@@ -41,21 +43,21 @@ export async function arcFirstWriter(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
   const fault = async () => {
     await site.damage('arc-0');
-    await site.expectRefused('arc-0', /only copy of files.*second cluster.*--accept-data-loss/s);
+    await site.expectRefused('arc-0', /only copy of files.*second cluster.*--accept-data-loss/s, seedsKnown);
   };
-  await replaceUnderWrites(site, 'arc-0', fault, ' --accept-data-loss');
+  await replaceUnderWrites(site, 'arc-0', fault, `${seedsKnown} --accept-data-loss`);
 }
 
 export async function arcReader(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
-  await site.replace('arc-reader-1');
+  await site.replace('arc-reader-1', `${await site.commandFor('arc-reader-1')}${seedsKnown}`);
   await site.expectWhole('arc-0');
 }
 
 export async function arcLeader(scene: Scene): Promise<void> {
   const site = await Site.start(scene);
   await site.changeStorageClass();
-  await replaceUnderWrites(site, 'arc-1', async () => site.store.leadBy('arc-1'), ' --accept-data-loss');
+  await replaceUnderWrites(site, 'arc-1', async () => site.store.leadBy('arc-1'), `${seedsKnown} --accept-data-loss`);
 }
 
 export async function rqliteOnDeadNode(scene: Scene): Promise<void> {

@@ -43,7 +43,8 @@ export async function reusedDirectories(scene: Scene): Promise<void> {
   repeated(scene, async () => {
     const existing = await reclaim(scene);
     const claims = await suite.bed.kube.list<Pvc>({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace });
-    for (const { name, uid } of claims.map(({ metadata }) => metadata))
+    const own = claims.filter(({ spec }) => spec.storageClassName === namespace);
+    for (const { name, uid } of own.map(({ metadata }) => metadata))
       if (!existing.includes(`pvc-${uid}`)) await offer(scene, `pvc-${uid}`, name, { namespace, name, uid });
   });
 }

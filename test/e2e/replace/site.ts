@@ -73,8 +73,8 @@ export class Site {
     return this.admin.advisedOn(`kubectl delete pvc ${metadata.name} --dry-run=server`, pod);
   }
 
-  async expectRefused(pod: string, cause: RegExp): Promise<void> {
-    await this.admin.until(`${await this.commandFor(pod)} --dry-run`, 1, cause);
+  async expectRefused(pod: string, cause: RegExp, flags = ''): Promise<void> {
+    await this.admin.until(`${await this.commandFor(pod)}${flags} --dry-run`, 1, cause);
   }
 
   /** Runs the command to its end, and returns its output. */
