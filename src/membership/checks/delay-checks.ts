@@ -59,12 +59,17 @@ export function delayElapsed(target: Target, context: Context): Refusal | undefi
   const delay = isPlanned ? Math.min(settings.delay, plannedDelay) : settings.delay;
   const end = since + delay;
   const afterBreak = (silenceTimerOf(target, memory)?.resumedAt ?? -Infinity) + freshSilence;
-  // The pod may have been gone before its timer began, unless the operator deleted it.
-  const afterWaking = memory.awake && !isPlanned ? memory.awake.since + freshSilence : -Infinity;
-  const until = Math.max(end, afterBreak, afterWaking);
+  const until = Math.max(end, afterBreak, isPlanned ? -Infinity : watchedSince(target, context) + freshSilence);
   if (now.monotonic >= until) return undefined;
   const message = afterBreak > end ? describeFreshSilence(target) : describeWait(target, delay, context);
   return refuse('Waiting', 'Settling', message, until);
+}
+
+/** A member may have been absent before its timer began, and a break in that time needs fresh silence too. */
+function watchedSince({ absenceKey }: Target, { memory: { absenceTimers, awake } }: Context): number {
+  const absence = absenceTimers.get(absenceKey);
+  if (!awake) return -Infinity;
+  return absence?.mayBeOlder ? Math.max(awake.since, absence.since) : awake.since;
 }
 
 function describeFreshSilence(target: Target): string {

@@ -49,6 +49,7 @@ test.each([
   ['a Lease that is lost and regained between two reconciles is a break', 577],
   ['an election is a break for a member that was just added', 1528],
   ['an election is a break for a member whose volume was just lost', 588],
+  ['so is an election just before that loss is found', 3510],
 ])('with a hazard: %s', async (_, seed) => {
   const { violations } = await runSeed(seed);
   expect(violations).toEqual([]);
