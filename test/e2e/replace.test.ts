@@ -22,8 +22,8 @@ import { twoOfFive, twoOfFiveInOrder, twoOfFiveWithFixedPeers } from './replace/
 import { unfinishedCases } from './replace/unfinished.ts';
 import * as vault from './replace/vault.ts';
 
-/** Milliseconds. The first run on a machine builds the test bed's binaries, and every wait has its own deadline. */
-const timeout = 1_500_000;
+/** Milliseconds. Includes the first build of the test bed's binaries, and the time in the queue. Every wait has its own deadline. */
+const timeout = 3_000_000;
 
 const cases = [
   ...storageCases,
