@@ -147,7 +147,7 @@ describe('with ConfigMaps, the plugin', () => {
   });
 
   test('names only the PVC with the data for a replacement', async () => {
-    const api = apiWith({ config: { a: raftAt('/raft') } }) as Api;
+    const api = { ...apiWith({ config: { a: raftAt('/raft') } }), list: async () => [] } as unknown as Api;
     const expected = { data: [{ name: 'data-vault-0' }], others: ['audit-vault-0'] };
     expect(await readVolumes(api, workloadOf(spec), { name: 'vault-0' } as Pod)).toMatchObject(expected);
   });
