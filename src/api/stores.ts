@@ -274,3 +274,6 @@ export function perStore<T>(make: (type: StoreType) => T): Readonly<Record<Store
 export function isSubjectToken(name: string): boolean {
   return /^[\p{L}\p{M}\p{N}\p{P}\p{S}]{1,128}$/u.test(name) && !/[.*>`]|\{\{/.test(name);
 }
+
+/** With this variable on the server's container, a user states what its start script does. */
+export const scriptVariable = 'RAFTCLUSTER_START_SCRIPT';

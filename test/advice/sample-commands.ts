@@ -53,6 +53,7 @@ function namesWith(suffix: string, isOn: boolean) {
     pvcReferences: [named('pvc/data-db-1')],
     overrides: isOn ? [named('db-1'), named('data-db-1')] : [],
     volume: named('volume'),
+    uid: named('uid'),
     secret: named('token'),
     name: named('db-1'),
     names: [named('db-1')],

@@ -15,6 +15,9 @@ export const survivorKeepsCrashing: Script = {
   },
   async steps(run) {
     run.ungraceful();
+    // The member whose pod is deleted first is removed first.
+    await run.scale(4);
+    await run.verdict('arc-4', 'Waiting', 'Settling');
     await run.scale(3);
     await pass(run, uptime);
     await run.stayDown('arc-1');

@@ -4,6 +4,7 @@ import type { Step } from '../../api/advice/step.ts';
 import { sentences } from '../../api/advice/text.ts';
 import { waitKinds } from '../../api/deadlines.ts';
 import { continueOrAbort, describeHold, describeLearner } from '../../api/advice/replacement.ts';
+import { stores } from '../../api/stores.ts';
 import type { CachedSet } from '../../controller/cache/projections.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
@@ -113,7 +114,7 @@ function recorded(record: ReplacementRecord, current: Pod | undefined, report: R
 }
 
 function isLearner(pod: string, report: Report): boolean {
-  return report.store === 'Etcd' && memberOf(pod, report)?.isVoter === false;
+  return stores[report.store].capabilities.addsLearners && memberOf(pod, report)?.isVoter === false;
 }
 
 function memberOf(name: string, { members }: Report) {

@@ -33,7 +33,8 @@ export interface Diagnosis {
 /** Turns the facts and reasons of the layers below into findings and steps. */
 export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: GuardReport }): Diagnosis {
   const { guard, waits, context } = planned;
-  const stalled = isOverdue('Rollout', waits, context.now) ? describeOverdue(guard) : undefined;
+  const rollout = guard.outcome.kind === 'maintained' ? guard.outcome.rollout : undefined;
+  const stalled = isOverdue('Rollout', waits, context.now) ? describeOverdue(rollout, guard.status) : undefined;
   const results = { ...planned, guard: { ...diagnoseGuard(guard.outcome, context), stalled } };
   const conditions = new Map(
     draftConditions(results).map(([type, draft]) => [type, { ...draft, message: explain(draft.message, results) }]),

@@ -1,3 +1,4 @@
+import { scriptVariable } from '../../api/stores.ts';
 import type { Startup } from '../../membership/model/startup.ts';
 import type { ContainerSpec } from '../common/container-spec.ts';
 import { bitnamiMarker, bitnamiStartup, runsBitnamiScript } from './bitnami.ts';
@@ -13,9 +14,6 @@ export function etcdStartup(container: ContainerSpec): Startup | undefined {
   if (runsBitnamiScript(container)) return shownStartup(container) ?? declared;
   return declared ?? (runsEtcd(container) ? shownStartup(container) : undefined);
 }
-
-/** With this variable on the server's container, a user states what its start script does. */
-export const scriptVariable = 'RAFTCLUSTER_START_SCRIPT';
 
 const declarations = new Map<string | undefined, Startup>([
   ['joins', { kind: 'addsItself', source: 'declared' }],

@@ -39,7 +39,7 @@ export async function abort(session: Session, name: string): Promise<Aborted> {
     findPod(api, namespace, name),
   ]);
   if (!object && !pod)
-    throw new CommandError(`Neither pod ${name} nor its StatefulSet exists in namespace ${namespace}.`);
+    throw new CommandError(`Pod ${name} does not exist in namespace ${namespace}, and neither does its StatefulSet.`);
   const nothing = { notes: [`No replacement of pod ${name} is unfinished.`], isOver: true };
   const isPodHeld = pod !== undefined && isHeld(pod);
   if (!object || object.metadata.deletionTimestamp !== undefined)

@@ -1,6 +1,6 @@
 /** The claim that the empty pod joins the cluster instead of starting a second one. */
 import { sentences } from '../../../api/advice/text.ts';
-import { scriptVariable } from '../../../stores/etcd/startup.ts';
+import { scriptVariable } from '../../../api/stores.ts';
 import type { Subject } from '../read/subject.ts';
 import { requestStep } from '../request.ts';
 import { unverified } from './procedure.ts';

@@ -80,7 +80,7 @@ export async function readVolumes(
     if (!pvc || only?.includes(pvc.metadata.uid) === false) continue;
     const successor = { metadata: { ...templateOf(claim)?.metadata, namespace, name }, spec: specOf(claim) };
     const { object: oldVolume, ...bound } = await boundVolume(api, textAt(pvc, 'spec', 'volumeName'));
-    const old = { ...describePvc(pvc, successor), ...bound };
+    const old = { name, ...describePvc(pvc, successor), ...bound };
     const taken = data.flatMap(({ next }) => (next?.kind === 'spare' ? next.volume : []));
     if (volumeFits) data.push({ ...old, next: { kind: 'stated' } });
     else {
@@ -102,12 +102,12 @@ export async function readVolumes(
 
 const vouching = 'If you know that the pod gets an empty volume that fits, pass --volume-fits.';
 
-function describePvc(pvc: k8s.PersistentVolumeClaim, successor: k8s.ClaimTemplate): DataPvc {
-  const { name, uid, resourceVersion, deletionTimestamp } = pvc.metadata;
+function describePvc(pvc: k8s.PersistentVolumeClaim, successor: k8s.ClaimTemplate): Omit<DataPvc, 'name'> {
+  const { uid, resourceVersion, deletionTimestamp } = pvc.metadata;
   const nextClass = classNameOf(successor);
   const isMove = nextClass !== undefined && nextClass !== classNameOf(pvc);
   const isDeleting = deletionTimestamp !== undefined;
-  return { name, uid, resourceVersion, isDeleting, successor, ...(isMove && { nextClass }) };
+  return { uid, resourceVersion, isDeleting, successor, ...(isMove && { nextClass }) };
 }
 
 /** A retained disk is not offered again, so the only one that fits cannot be kept. */

@@ -53,8 +53,8 @@ function adviseAccess({ name }: SetFacts): Draft {
 }
 
 /** The `Stalled` condition of a rollout that has passed its deadline. */
-export function describeOverdue({ outcome, status }: GuardReport): ConditionReport {
-  const step = outcome.kind === 'maintained' ? outcome.rollout?.next?.step : undefined;
+export function describeOverdue(rollout: RolloutPlan | undefined, status: GuardReport['status']): ConditionReport {
+  const step = rollout?.next?.step;
   const set = step?.set.name ?? status?.rollouts?.[0]?.statefulSet;
   const next = step ? `, and is waiting to replace pod ${step.pod.name}` : '';
   const message =
