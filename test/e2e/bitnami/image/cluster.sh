@@ -65,10 +65,11 @@ resume() {
   fi
 }
 
-# Runs the new voter until the cluster responds, and stops it again. A sole voter has no quorum without it, so if this server
-# exits, writes stop for all 12 attempts. These keep the timing of the images.
+# Runs the new voter until the cluster responds, and stops it again. It has the pod template's peer list, and exits if that
+# does not match the members. A sole voter then has no quorum for all 12 attempts. This is inferred from the outage with
+# chart 8.3.4, whose length it reproduces.
 trial_start() {
-  serve &
+  etcd &
   trial=$!
   sleep 3
   for _ in $(seq 12); do
