@@ -37,6 +37,8 @@ export interface View extends Pick<Member, 'isAnonymous'> {
   readonly clusterName: string;
   /** The store version that the node reports, e.g. `1.35.2`. Absent if unknown. */
   readonly version?: string;
+  /** Where the process keeps its data, as a path in its container. Absent if the store does not report it. */
+  readonly dataDirectory?: string;
   /** The alarms that keep the store from serving clients, sorted by name. Absent if there are none. */
   readonly alarms?: readonly Alarm[];
   readonly role: RaftRole;

@@ -78,6 +78,9 @@ export const versionSchema = printableText
   .optional()
   .catch(undefined);
 
+/** A server's data directory. A relative path is dropped, because the working directory is unknown. */
+export const directorySchema = printableText.startsWith('/').optional().catch(undefined);
+
 /**
  * Throws `InvalidResponse` for a configuration that hashicorp/raft never accepts (`checkConfiguration`). Such a `field`
  * was misparsed, or did not come from the store.

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { HeldReplicas, MemberRecord, RaftRole, ReadResult, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { parseLastContact } from '../common/decode.ts';
+import { directorySchema, parseLastContact } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { describeStatus, failed, StatusError } from '../common/errors.ts';
 import { bodyText } from '../common/request.ts';
@@ -25,7 +25,9 @@ const usageSchema = z.object({
   streams: z.int().min(0).default(0),
   memory: z.number().default(0),
   storage: z.number().default(0),
-  config: z.object({ max_memory: z.number().default(0), max_storage: z.number().default(0) }).prefault({}),
+  config: z
+    .object({ max_memory: z.number().default(0), max_storage: z.number().default(0), store_dir: directorySchema })
+    .prefault({}),
 });
 
 interface Responses {
@@ -101,11 +103,14 @@ function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, ha
   const unsupported = unsupportedBecause(server);
   const cannotRemove = cannotRemoveBecause(server);
   const isLeader = meta.state === 'LEADER';
+  // The server appends this to the directory that it was given.
+  const dataDirectory = usage.config.store_dir?.replace(/(?<=.)\/jetstream$/, '');
   const view: View = {
     memberId: meta.id,
     name: server.server_name,
     clusterName: server.cluster.name,
     ...(server.version !== undefined && { version: server.version }),
+    ...(dataDirectory !== undefined && { dataDirectory }),
     role: roles[meta.state],
     leaderId: meta.leader ?? null,
     term: meta.term,

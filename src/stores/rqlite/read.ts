@@ -6,6 +6,7 @@ import {
   atMost,
   checkMembers,
   decodeResponse,
+  directorySchema,
   indexSchema,
   parseLastContact,
   printableText,
@@ -73,7 +74,7 @@ function remedyFor({ session }: AdminNode): string {
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */
-function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
+function toView({ node_id, dir, leader, nodes, raft }: StoreStatus): View {
   const configuration = nodes.map(toMember);
   // A node that has not joined yet lists no members.
   if (configuration.length > 0) checkMembers(configuration, 'nodes');
@@ -82,6 +83,7 @@ function toView({ node_id, leader, nodes, raft }: StoreStatus): View {
     name: node_id,
     // rqlite reports no cluster identity.
     clusterName: '',
+    ...(dir !== undefined && { dataDirectory: dir }),
     role: roleOf(raft),
     leaderId: leader.node_id === '' ? null : leader.node_id,
     term: raft.term,
@@ -146,6 +148,7 @@ const raftSchema = z.object({
 
 const openStoreSchema = z.object({
   node_id: printableText.min(1),
+  dir: directorySchema,
   leader: z.object({ node_id: printableText }),
   nodes: atMost(64, z.array(memberSchema)),
   raft: raftSchema,
