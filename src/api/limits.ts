@@ -24,6 +24,8 @@ export const limits = {
   /** Characters of a label selector in text. */
   selector: 4096,
   leftovers: 64,
+  /** Replica groups whose differing copies a status records. */
+  copyDifferences: 100,
   /** Entries of `spec.decommission` and of `status.decommissioned`. */
   decommissioned: 64,
   /**

@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { certificates } from './certificates.ts';
 import { limits } from './limits.ts';
+import { copyCheck } from './status-copies.ts';
 import { findings } from './status-findings.ts';
 import { deletionGuard, disruptionGuard } from './status-guards.ts';
 import { absentees, dataCheck, disks, members, statefulSets } from './status-members.ts';
@@ -136,6 +137,7 @@ export const raftClusterStatus = z
     deletionGuard: deletionGuard.optional(),
     disks: disks.optional(),
     dataCheck: dataCheck.optional(),
+    copyCheck: copyCheck.optional(),
     coldStart: z
       .boolean()
       .optional()

@@ -24,6 +24,8 @@ export interface FakeNats {
   /** Merged into the configuration of each stream. */
   readonly settings?: object;
   readonly uniqueTag?: string;
+  /** As the servers report it. */
+  readonly storeDir?: string;
   /** The size of each stream. A server has 99 bytes of each storage. Default: 1. */
   readonly bytes?: number;
   /** By ordinal, how many of each stream's 100 messages a server has. Default: all. */
@@ -100,7 +102,7 @@ function monitorPort(nats: FakeNats, own: number): Responder {
       name,
       stream_raft_group: name,
       cluster: { raft_group: name, replicas: on.map((ordinal) => ({ peer: idOf(ordinal) })) },
-      config: { num_replicas: on.length, storage, max_bytes: -1, ...nats.settings },
+      config: { num_replicas: on.length, storage, retention: 'limits', max_bytes: -1, ...nats.settings },
       state: { bytes: nats.bytes ?? 1, messages: nats.messages?.[own] ?? 100, first_seq: 1, last_seq: 100 },
     }));
   const bodies: Readonly<Record<string, object>> = {
@@ -116,7 +118,7 @@ function monitorPort(nats: FakeNats, own: number): Responder {
       storage: 0,
       reserved_memory: 0,
       reserved_storage: 0,
-      config: { max_memory: 99, max_storage: 99, unique_tag: nats.uniqueTag },
+      config: { max_memory: 99, max_storage: 99, unique_tag: nats.uniqueTag, store_dir: nats.storeDir },
       streams: held.length,
       total: 1,
       account_details: [{ id: 'APP', stream_detail: held }],

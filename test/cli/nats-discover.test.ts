@@ -123,13 +123,13 @@ test('any text is read to its end', () =>
     { seed: 1, numRuns: 500 },
   ));
 
-async function storageWith(data: object | undefined, mountPath = '/data') {
+async function storageWith(data: object | undefined, mountPath = '/data', reported?: string) {
   const { volumes } = chartPod();
   const containers = [{ ...server, volumeMounts: [server.volumeMounts[0], { name: 'nats-js', mountPath }] }];
   const claim = { name: 'nats-js', persistentVolumeClaim: { claimName: 'nats-js-nats-0' } };
   const pod = { name: 'nats-0', spec: { containers, volumes: [...volumes, claim] } as k8s.PodSpec } as Pod;
   const api = { find: async () => ({ metadata: metadataOf('nats-js-nats-0') }) } as Pick<Api, 'find'>;
-  return readStorage(api, await workloadOf({ containers, volumes }, data), pod, undefined);
+  return readStorage(api, await workloadOf({ containers, volumes }, data), pod, { reported });
 }
 
 const storedIn = (store_dir?: string) => chartConfig({ merge: { jetstream: { store_dir } } });
@@ -151,3 +151,17 @@ test.each([
 
 test('a store_dir from a Secret is unknown', async () =>
   expect(storageWith(storedIn('<< $FROM_A_SECRET >>'))).rejects.toThrow('its data directory is unknown'));
+
+test.each<[string, object | undefined, string, string | undefined]>([
+  ['overrides the default of the chart', undefined, '/tmp/nats', '/tmp/nats is not on a PVC'],
+  ['replaces a store_dir from a Secret', storedIn('<< $FROM_A_SECRET >>'), '/data/js', undefined],
+  ['agrees with the configuration', chartConfig(), '/data', undefined],
+  [
+    'shows that the configuration was edited since',
+    chartConfig(),
+    '/data/old',
+    'the new template keeps it in another place',
+  ],
+])('the directory that the server reports %s', async (_, data, reported, cause) =>
+  expect(await storageWith(data, '/data', reported)).toEqual(cause ? { kind: 'volatile', cause } : { kind: 'kept' }),
+);

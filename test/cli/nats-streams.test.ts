@@ -2,12 +2,13 @@
 import { describe, expect, jest, test } from '@jest/globals';
 
 import { status } from '../../src/cli/commands/status.ts';
-import { withLastingCopies } from '../../src/cli/inspect/lasting-copies.ts';
+import { withLastingCopies, withRecordedDifferences } from '../../src/cli/inspect/lasting-copies.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
+import { hasShortCopy } from '../../src/membership/data/fuller-copies.ts';
 import type { CopyComparison } from '../../src/membership/model/copies.ts';
 import type { StoreDriver } from '../../src/stores/common/driver.ts';
 import { drivers } from '../../src/stores/drivers.ts';
-import { difference } from '../membership/replicated.ts';
+import { difference, natsCluster } from '../membership/replicated.ts';
 import { fakeNats } from './fake-nats.ts';
 import type { FakeNats } from './fake-nats.ts';
 
@@ -31,24 +32,33 @@ test('a short copy is a finding, whose step replaces that pod', async () => {
   });
 });
 
-test.each<[string, CopyComparison, CopyComparison['kind']]>([
-  ['ends', { kind: 'known', reporters: [] }, 'known'],
-  ['moves', { kind: 'known', reporters: [], differences: [difference('A', [1], [0, 2])] }, 'known'],
-  ['cannot be read again', { kind: 'unknown', cause: 'timeout' }, 'unknown'],
-])('a difference that %s does not last', async (_, second, kind) => {
-  const first = { kind: 'known', reporters: [], differences: [difference('A', [2], [0, 1])] } as const;
-  const results = [first];
+const equal = { kind: 'known', reporters: ['arc-0', 'arc-1', 'arc-2'] } as const;
+
+test.each<[string, CopyComparison, readonly string[]]>([
+  ['ends is dropped', equal, []],
+  ['moves to another stream is dropped', { ...equal, differences: [difference('B', [1], [0, 2])] }, []],
+  ['cannot be read again stays', { kind: 'unknown', cause: 'timeout' }, ['A']],
+  ['becomes too busy to compare stays', { ...equal, uncompared: [{ group: 'A', why: 'busy' }] }, ['A']],
+])('a difference that %s', async (_, second, groups) => {
+  const results = [{ ...equal, differences: [difference('A', [2], [0, 1])] }];
   const driver = withLastingCopies({ ...drivers.Nats, compareCopies: async () => results.shift() ?? second });
   const result = await driver.compareCopies?.([], async () => {});
-  expect({ differences: [], ...result }).toMatchObject({ kind, differences: [] });
+  expect(result).toMatchObject({ kind: 'known', differences: groups.map((group) => ({ group })) });
+});
+
+test.each<[string, CopyComparison, boolean]>([
+  ['counts while the stream is too busy to compare', { ...equal, uncompared: [{ group: 'A', why: 'busy' }] }, true],
+  ['ends if the copies are equal now', equal, false],
+])('a difference that the RaftCluster records %s', (_, comparison, isShort) => {
+  const context = natsCluster(5)
+    .facts({ copies: { processes: new Set(), comparison } })
+    .context();
+  expect(hasShortCopy('arc-2', withRecordedDifferences(context, [difference('A', [2], [0, 1])]))).toBe(isShort);
 });
 
 describe.each<[string, CopyComparison]>([
   ['fails', { kind: 'unknown', cause: 'timeout' }],
-  [
-    'stays undecided',
-    { kind: 'known', reporters: [], differences: [{ ...difference('A', [2], [0, 1]), doubt: 'unconfirmed' }] },
-  ],
+  ['stays undecided', { ...equal, uncompared: [{ group: 'A', why: 'unconfirmed' }] }],
 ])('a comparison that %s', (_, result) => {
   const reportAfter = async (times: number) => {
     const compare = jest.spyOn(drivers.Nats as Required<StoreDriver>, 'compareCopies');

@@ -30,7 +30,7 @@ describe('storage', () => {
     };
     const [workload] = groupOf([{ metadata, spec }], { namespace: 'db', names: ['db'] }, undefined);
     const api = { find: async () => ({ metadata: { ...metadata, ...given.pvc } }) } as Pick<Api, 'find'>;
-    return readStorage(api, workload, { name: 'db-0', spec: given.spec } as Pod, given.dataDir);
+    return readStorage(api, workload, { name: 'db-0', spec: given.spec } as Pod, { named: given.dataDir });
   }
 
   test.each([{ spec: usual }, { spec: vault('data') }, { spec: etcd([], data), dataDir: '/data' }])(

@@ -70,7 +70,7 @@ function workloadOf(podSpec: object) {
 }
 
 async function inPlugin(spec: object, files: Parameters<typeof apiWith>[0] = {}, template = spec) {
-  return readStorage(apiWith(files), workloadOf(template), { name: 'vault-0', spec } as Pod, undefined);
+  return readStorage(apiWith(files), workloadOf(template), { name: 'vault-0', spec } as Pod, {});
 }
 
 async function inOperator(spec: object) {

@@ -184,7 +184,14 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
         ['roomForData', 'roomForReservations', 'roomBySingleMoves', 'fullServers'],
         ['inRangePods', 'rollingRestart', 'quorumLost', 'thereAndBack'],
         ['natsSample', 'natsWithoutCredentials', 'natsGuardedRollout', 'natsPlannedUnderGuard'],
-        ['natsOnDeletedPvcs', 'natsWithoutPvcs', 'natsNeverCurrent', 'wrongProbe', 'deletionsRefused'],
+        [
+          'natsOnDeletedPvcs',
+          'natsWithoutPvcs',
+          'natsOutsideItsPvc',
+          'natsNeverCurrent',
+          'wrongProbe',
+          'deletionsRefused',
+        ],
         [
           'natsClientTls',
           'natsMutualTls',

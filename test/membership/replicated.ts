@@ -1,4 +1,4 @@
-import type { CopyDifference } from '../../src/membership/model/copies.ts';
+import type { CopyDifference, UncomparedGroup } from '../../src/membership/model/copies.ts';
 import type { HeldReplicas, HiddenGroups, ReplicaGroup } from '../../src/membership/model/evidence.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
@@ -17,14 +17,10 @@ export const moving = (name: string, more: Partial<ReplicaGroup> = {}) =>
   stream(name, [0, 1, 4, 2], { replicas: 3, assigned: pods(0, 1, 2), ...more });
 
 /** The members with the ordinals in `short` have 71 messages of the group, and those in `fuller` 100. */
-export function difference(
-  group: string,
-  short: readonly number[],
-  fuller: readonly number[],
-  doubt?: CopyDifference['doubt'],
-): CopyDifference {
+export function difference(group: string, short: readonly number[], fuller: readonly number[]): CopyDifference {
   const messages = new Map(pods(...short, ...fuller).map((id, index) => [id, index < short.length ? 71 : 100]));
-  return { group, short: pods(...short), fuller: pods(...fuller), messages, ...(doubt && { doubt }) };
+  const isDamaged = short.length === 1 && fuller.length > 1;
+  return { group, short: pods(...short), fuller: pods(...fuller), messages, ...(isDamaged && { isDamaged }) };
 }
 
 /** The group with a command that moves it off any member. */
@@ -66,6 +62,7 @@ interface Listing {
   readonly unaccounted?: number;
   readonly omitsConsumers?: boolean;
   readonly differences?: readonly CopyDifference[];
+  readonly uncompared?: readonly UncomparedGroup[];
 }
 
 /** Makes every member that has a pod list these streams. */

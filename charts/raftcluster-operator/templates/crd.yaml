@@ -1593,6 +1593,48 @@ spec:
                         otherHistory:
                           description: True if the sole voter has led a term that cannot follow the previous leader's.
                           type: boolean
+                copyCheck:
+                  description: NATS only. Absent unless the comparison of the copies of the streams has found a problem.
+                  type: object
+                  properties:
+                    differences:
+                      description: The streams whose copies were seen to differ, and have not been seen to be equal since.
+                      type: array
+                      maxItems: 100
+                      items:
+                        type: object
+                        required:
+                          - group
+                          - short
+                          - fuller
+                        properties:
+                          group:
+                            description: The account and the name of the stream.
+                            type: string
+                            maxLength: 1024
+                          short:
+                            description: IDs of the members whose copy lacks messages.
+                            type: array
+                            maxItems: 64
+                            items:
+                              type: string
+                              minLength: 1
+                              maxLength: 256
+                          fuller:
+                            description: IDs of the members whose copy has those messages.
+                            type: array
+                            maxItems: 64
+                            items:
+                              type: string
+                              minLength: 1
+                              maxLength: 256
+                          isDamaged:
+                            description: True if the short copy is shown to be the wrong one. Otherwise a fuller copy may have missed a deletion.
+                            type: boolean
+                    error:
+                      description: Why the comparison has failed for minutes.
+                      type: string
+                      maxLength: 1024
                 coldStart:
                   description:
                     True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do

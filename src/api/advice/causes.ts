@@ -15,6 +15,7 @@ const memberCauses = [
   'LeftOverMember',
   'ReplicaNotCurrent',
   'MessagesMissing',
+  'DataNotCompared',
   'TooFewPods',
   'ReplacementUnfinished',
 ] as const;
@@ -33,7 +34,6 @@ const reportCauses = [
   'PodStaysOutside',
   'MemberNotLive',
   'MemberElsewhere',
-  'DataNotCompared',
   'QuorumUncertain',
   'VaultSealed',
   'VaultUninitialized',

@@ -5,7 +5,7 @@ import type { Step } from './step.ts';
 
 type Ranked = Pick<Finding, 'source'>;
 
-/** The most important first. Only the plugin has those before `QuorumLost`, and `Access`, `Data` and `Suggestion`. */
+/** The most important first. Only the plugin has those before `QuorumLost`, and `Access` and `Suggestion`. */
 const order: readonly string[] = [
   // Nothing else can be trusted while the status is out of date.
   'Status',

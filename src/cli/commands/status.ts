@@ -13,6 +13,7 @@ import type { Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
+import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
 import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { viaRaftCluster, viaStatefulSets } from '../io/steps.ts';
 import { withLogs } from '../logs/logs.ts';
@@ -68,8 +69,9 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const { replicas } = flags;
   const scaling = replicas === undefined ? undefined : { statefulSet: named[0], replicas };
   session.terminal.progress('Querying pods...');
-  const inspection = await inspectNamed(session, { named, flags, scaling });
-  const { members, ...managed } = await managedBy(session, [...inspection.snapshot.sets.keys()]);
+  const direct = await inspectNamed(session, { named, flags, scaling });
+  const { members, copyCheck, ...managed } = await managedBy(session, [...direct.snapshot.sets.keys()]);
+  const inspection = { ...direct, context: withRecordedDifferences(direct.context, copyCheck?.differences) };
   const { snapshot, context, given } = inspection;
   const site = { snapshot, settings: context.settings, via: viaStatefulSets(given) };
   const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
@@ -88,7 +90,7 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
 async function managedBy(
   { api, namespace }: Session,
   sets: readonly string[],
-): Promise<Pick<Report, 'operation' | 'deletionGuard'> & Pick<RaftClusterStatus, 'members'>> {
+): Promise<Pick<Report, 'operation' | 'deletionGuard'> & Pick<RaftClusterStatus, 'members' | 'copyCheck'>> {
   try {
     const object = (await raftClustersNear(api, namespace, sets)).find((each) => managesAny(each, sets));
     const cluster = object && readRaftCluster(object);
@@ -97,6 +99,7 @@ async function managedBy(
     return {
       operation,
       members: cluster.status.members ?? [],
+      copyCheck: cluster.status.copyCheck,
       deletionGuard: await deletionGuardOf(api, namespace, cluster),
     };
   } catch (error) {

@@ -1,5 +1,7 @@
+import { differencesAfter, failureOf } from '../../membership/model/copies.ts';
 import type { CopyComparison, CopyDifference } from '../../membership/model/copies.ts';
-import { certainAmong, isSameDifference, isUndecided } from '../../membership/state/copy-history.ts';
+import type { Context } from '../../membership/state/context.ts';
+import { neverCompared } from '../../membership/state/copy-history.ts';
 import type { Sleep, StoreDriver } from '../../stores/common/driver.ts';
 
 const comparisons = 3;
@@ -14,15 +16,14 @@ export function withLastingCopies(driver: StoreDriver): StoreDriver {
     ...driver,
     compareCopies: async (nodes, sleep) => {
       const compare = async () => withRetries(async () => compareCopies(nodes, sleep), sleep);
-      let lasting = await compare();
-      for (let count = 1; count < comparisons && lasting.kind === 'known'; count++) {
-        const before = certainAmong(lasting.differences);
-        if (before.length === 0) break;
-        const next = await compare();
-        const isKnown = (difference: CopyDifference) => before.some((each) => isSameDifference(each, difference));
-        lasting = next.kind === 'known' ? { ...next, differences: (next.differences ?? []).filter(isKnown) } : next;
+      const first = await compare();
+      if (first.kind === 'unknown') return first;
+      let { differences = [] } = first;
+      for (let count = 1; count < comparisons && differences.length > 0; count++) {
+        const groups = new Set(differences.map(({ group }) => group));
+        differences = differencesAfter(differences, await compare()).filter(({ group }) => groups.has(group));
       }
-      return lasting;
+      return { ...first, differences };
     },
   };
 }
@@ -30,7 +31,7 @@ export function withLastingCopies(driver: StoreDriver): StoreDriver {
 async function withRetries(compare: () => Promise<CopyComparison>, sleep: Sleep): Promise<CopyComparison> {
   let comparison = await compare();
   for (const pause of retryPauses) {
-    if (comparison.kind === 'known' && !isUndecided(comparison)) break;
+    if (failureOf(comparison) === undefined) break;
     await sleep(pause);
     comparison = await compare();
   }
@@ -41,4 +42,15 @@ async function withRetries(compare: () => Promise<CopyComparison>, sleep: Sleep)
 export function withoutCopies(driver: StoreDriver): StoreDriver {
   const { compareCopies: _, ...rest } = driver;
   return rest;
+}
+
+/** Adds the differences that a RaftCluster records, unless this query has shown those copies to be equal. */
+export function withRecordedDifferences(context: Context, recorded: readonly CopyDifference[] = []): Context {
+  if (recorded.length === 0) return context;
+  const { facts, memory, now } = context;
+  const { copies = neverCompared } = memory;
+  const added = differencesAfter(recorded, facts.copies?.comparison)
+    .filter(({ group }) => copies.differences.every((own) => own.group !== group))
+    .map((each) => ({ ...each, since: now.monotonic, isLasting: false }));
+  return { ...context, memory: { ...memory, copies: { ...copies, differences: [...copies.differences, ...added] } } };
 }

@@ -6,6 +6,7 @@ import { projectCluster } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { readOwnBudget } from '../../controller/observe/own-budget.ts';
 import { podDisruptionBudgets } from '../../kube/resource.ts';
+import type { CopyDifference } from '../../membership/model/copies.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import { isResizing } from '../../membership/state/memory.ts';
@@ -25,6 +26,8 @@ export interface Operator extends OperatorFacts {
   readonly isSending?: boolean;
   /** The StatefulSet whose pods it adds as learners. */
   readonly addsMembersOf?: string | undefined;
+  /** The copies that it has seen to differ, and not to be equal since. */
+  readonly differences?: readonly CopyDifference[] | undefined;
 }
 
 /** What the operator does with these StatefulSets. Undefined only if it is verified that no RaftCluster names one. */
@@ -56,6 +59,7 @@ export async function readOperator(api: Api, { namespace, sets }: Snapshot): Pro
     isChanging: status.removal !== undefined || (status.pendingRemovals ?? []).length > 0 || (isScaling && !suspend),
     isSending: status.removal !== undefined || status.scaling?.admission !== undefined,
     addsMembersOf: size?.addsMembers === true && automatic && !suspend ? size.set : undefined,
+    differences: status.copyCheck?.differences,
     ...(stalled?.status === 'True' && {
       stall: text`RaftCluster ${name} is stalled (${stalled.reason}), and may continue to change members. ${quoteCondition(stalled, { ...stored, namespace })}`,
     }),

@@ -1,7 +1,7 @@
 import { stores } from '../../api/stores.ts';
 import type { Store } from '../../api/stores.ts';
 import { Container } from '../../controller/observe/container.ts';
-import { dataPathsOf, locateData } from '../../controller/observe/data-location.ts';
+import { dataPathsOf, locateData, locateReported } from '../../controller/observe/data-location.ts';
 import type { LocateData } from '../../controller/observe/data-location.ts';
 import { storageOf } from '../../controller/observe/pod-storage.ts';
 import type * as k8s from '../../kube/models.ts';
@@ -13,12 +13,19 @@ import { Refusal } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import type { Pod } from '../kube/snapshot.ts';
 
+interface Directories {
+  /** From `--data-dir`. */
+  readonly named?: string | undefined;
+  /** By the pod's server. */
+  readonly reported?: string | undefined;
+}
+
 /** The operator's storage check, with the data directory that discovery found. Throws `Refusal` if that is unknown. */
 export async function readStorage(
   api: Pick<Api, 'find'>,
   workload: Workload,
   pod: Pod,
-  dataDir: string | undefined,
+  { named: dataDir, reported }: Directories,
 ): Promise<PodStorage> {
   const { type, set, podSpec, container } = workload;
   const store: Store = stores[type];
@@ -35,6 +42,10 @@ export async function readStorage(
   const [current, next] = [pod.spec, podSpec].map((spec) => pathsIn(spec, configuredIn(spec))?.[0]?.path);
   const isMoved = current !== undefined && next !== undefined && current !== next;
   const locate: LocateData = (spec) => {
+    // The next pod reads its configuration file again, which may have changed since this one started.
+    const edited = spec === podSpec && dataDir === undefined && ofTemplate?.includes('$') === false;
+    const known = reported === undefined || edited ? undefined : locateReported(type, reported, pod.spec)(spec);
+    if (known) return known;
     const paths = pathsIn(spec, (isMoved ? undefined : dataDir) ?? configuredIn(spec));
     if (paths) return paths;
     throw new Refusal(
@@ -48,6 +59,6 @@ export async function readStorage(
     withoutData: store.withoutData,
     findPvc: async (claim) => api.find(persistentVolumeClaims, { namespace: pod.namespace, name: claim }),
   });
-  const isGuess = storage.kind === 'volatile' && dataDir === undefined && !isMoved;
+  const isGuess = storage.kind === 'volatile' && (reported ?? dataDir) === undefined && !isMoved;
   return isGuess ? { ...storage, cause: `${storage.cause} (if the data is elsewhere, pass --data-dir)` } : storage;
 }

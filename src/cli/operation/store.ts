@@ -4,9 +4,11 @@ import { statefulSets } from '../../kube/resource.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import type { TransferLeadership } from '../../membership/model/action.ts';
+import { reportedDirectory } from '../../membership/views/volumes.ts';
 import type { AdminNode, StoreDriver, TransferResult } from '../../stores/common/driver.ts';
 import { eligiblePods } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
+import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
 import { observe, withLeader } from '../inspect/observe.ts';
 import type { Query } from '../inspect/observe.ts';
 import { readPlacement } from '../inspect/placement.ts';
@@ -77,14 +79,15 @@ export class Store {
     const entries = [...snapshot.pods.values()].flatMap((pod) => {
       const workload =
         uids.has(pod.uid) && this.#inspection.discovered.group.find(({ set }) => set.uid === pod.ownerUid);
-      return workload
-        ? readStorage(this.#session.api, workload, pod, this.#dataDir).then((found) => [pod.uid, found] as const)
-        : [];
+      if (!workload) return [];
+      const directories = { named: this.#dataDir, reported: reportedDirectory(pod.uid, cluster.context.facts) };
+      return readStorage(this.#session.api, workload, pod, directories).then((found) => [pod.uid, found] as const);
     });
     const placement = readPlacement(this.#session, this.inspectionAt(poll), { withConsumers: true });
     const [storage, replicaPlacement] = await Promise.all([Promise.all(entries), placement]);
     const facts = { ...cluster.context.facts, storage: new Map(storage), replicaPlacement };
-    return { ...poll, cluster: { ...cluster, context: { ...cluster.context, facts } } };
+    const context = withRecordedDifferences({ ...cluster.context, facts }, poll.operator?.differences);
+    return { ...poll, cluster: { ...cluster, context } };
   }
 
   /** The first inspection, with what this poll has found. */

@@ -38,6 +38,23 @@ export function locateData(type: StoreType): LocateData {
 }
 
 /**
+ * Locates the data in the directory that the server of the `running` pod reports. That holds for another pod spec too,
+ * unless its flags or variables name another directory.
+ */
+export function locateReported(type: StoreType, reported: string, running: k8s.PodSpec | undefined): LocateData {
+  const infer = locateData(type);
+  const serverIn = (podSpec: k8s.PodSpec | undefined) => {
+    const all = Container.allIn(podSpec);
+    return infer(podSpec)?.[0]?.container ?? likeliestServers(type, all)[0] ?? (all.length === 1 ? all[0] : undefined);
+  };
+  return (podSpec) => {
+    const [container, before] = [serverIn(podSpec), serverIn(running)];
+    const isSame = container && before && configuredDirectory(type, container) === configuredDirectory(type, before);
+    return isSame ? [{ container, path: reported }] : infer(podSpec);
+  };
+}
+
+/**
  * Whether the pod has its store's data on PVCs. Undefined if its spec shows no store, or not where the data is. Pods are cached
  * before their store is known.
  */

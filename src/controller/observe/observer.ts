@@ -102,7 +102,7 @@ export class Observer {
     const steady = isSteady(current, memory, this.#poller.podsToQuery(cluster));
     const request = { cluster, access, memory, signal };
     // Before the poll, whose responses expire.
-    const storage = guardsRollouts(cluster) ? await this.#readStorage(cluster, signal) : undefined;
+    const inferred = guardsRollouts(cluster) ? await this.#readStorage(cluster, [], signal) : undefined;
     const { readings: first, replicaPlacement } = await this.#replicas.beforePoll(request, () =>
       this.#poller.poll(request, steady),
     );
@@ -114,6 +114,9 @@ export class Observer {
       (history.comparison ?? copies) !== undefined &&
       this.#clock.now().monotonic - polledAt > longestComparison * access.latencyFactor;
     const readings = isStale ? await this.#poller.poll(request, steady) : first;
+    // Reads again only for a pod whose directory is new.
+    const storage =
+      inferred && readings.some(hasDirectory) ? await this.#readStorage(cluster, readings, signal) : inferred;
     const disks = detectsLostDisks(cluster) ? await this.#data.readDisks(cluster, readings, signal, access) : undefined;
     const placement = access.driver.readPlacement
       ? await this.#data.readPlacement(cluster, access, readings, signal)
@@ -155,7 +158,7 @@ export class Observer {
     );
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
     const [storage, history, disks, placement, object, pod, ...sets] = await Promise.all([
-      guardsRollouts(cluster) ? this.#readStorage(cluster, signal, absentPod) : undefined,
+      guardsRollouts(cluster) ? this.#readStorage(cluster, readings, signal, absentPod) : undefined,
       this.#data.readHistory(cluster, access, readings, signal),
       detectsLostDisks(cluster) ? this.#data.readDisks(cluster, readings, signal) : undefined,
       access.driver.readPlacement ? this.#data.readPlacement(cluster, access, readings, signal) : undefined,
@@ -188,9 +191,14 @@ export class Observer {
     return { observation, cluster: now, versions };
   }
 
-  async #readStorage(cluster: ReadableCluster, signal: AbortSignal, confirmed?: string): Promise<Facts['storage']> {
+  async #readStorage(
+    cluster: ReadableCluster,
+    readings: Facts['readings'],
+    signal: AbortSignal,
+    confirmed?: string,
+  ): Promise<Facts['storage']> {
     return this.#storage.read(
-      this.withoutPoll(cluster),
+      { ...this.withoutPoll(cluster), readings },
       settingsOf(cluster.namespace, cluster.spec),
       signal,
       confirmed,
@@ -260,4 +268,8 @@ function expectSameSpec(cluster: ReadableCluster, object: KubeObject | undefined
 
 function staleCache(what: string): StaleReadError {
   return new StaleReadError(`${what} has changed and the cache has not caught up yet`);
+}
+
+function hasDirectory({ result }: Facts['readings'][number]): boolean {
+  return result.kind === 'view' && result.view.dataDirectory !== undefined;
 }

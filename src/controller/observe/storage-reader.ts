@@ -10,9 +10,9 @@ import type { PodStorage } from '../../membership/model/storage.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { guardedOutdatedPods } from '../../membership/plan/disruption/budget/outdated-pods.ts';
 import type { RolloutStep } from '../../membership/plan/disruption/budget/outdated-pods.ts';
-import { deletingPvcsOf } from '../../membership/views/volumes.ts';
+import { deletingPvcsOf, reportedDirectory } from '../../membership/views/volumes.ts';
 import type { Clock } from '../../ports/clock.ts';
-import { locateData } from './data-location.ts';
+import { locateData, locateReported } from './data-location.ts';
 import { hasNeverRun, storageOf } from './pod-storage.ts';
 
 /** Milliseconds for each read. A confirmation that takes too long misses the fence, and is repeated. */
@@ -23,6 +23,8 @@ const holdReusedFor = 4000;
 interface Known {
   /** What the result depends on, besides the pod. */
   readonly key: string;
+  /** The data directory that its server last reported. */
+  readonly reported: string | undefined;
   readonly storage: PodStorage;
   readonly expiresAt: number;
 }
@@ -45,29 +47,36 @@ export class StorageReader {
   async read(facts: Facts, settings: Settings, signal: AbortSignal, confirmed?: string): Promise<Facts['storage']> {
     const entries = guardedOutdatedPods(facts, settings).map(async (step) => {
       const { set, pod } = step;
-      const key = [set.uid, set.generation, deletingPvcsOf(pod.name, facts)].join(' ');
       const known = this.#known.get(pod);
+      const reported = reportedDirectory(pod.uid, facts) ?? known?.reported;
+      const key = [set.uid, set.generation, deletingPvcsOf(pod.name, facts), reported].join(' ');
       const now = this.#clock.now().monotonic;
       if (known?.key === key && now < known.expiresAt && pod.name !== confirmed)
         return [pod.uid, known.storage] as const;
-      const storage = await this.#read(step, settings, signal).catch(unknownAfter);
+      const storage = await this.#read(step, reported, settings, signal).catch(unknownAfter);
       const isStable = storage.kind === 'kept' || storage.kind === 'volatile';
-      this.#known.set(pod, { key, storage, expiresAt: isStable ? Infinity : now + holdReusedFor });
+      this.#known.set(pod, { key, reported, storage, expiresAt: isStable ? Infinity : now + holdReusedFor });
       return [pod.uid, storage] as const;
     });
     return new Map(await Promise.all(entries));
   }
 
-  async #read({ set, pod }: RolloutStep, { namespace, store }: Settings, signal: AbortSignal): Promise<PodStorage> {
+  async #read(
+    { set, pod }: RolloutStep,
+    reported: string | undefined,
+    { namespace, store }: Settings,
+    signal: AbortSignal,
+  ): Promise<PodStorage> {
     const get = async <T extends KubeObject>(resource: Resource<T>, name: string) =>
       this.#client.get(resource, { namespace, name }, { timeout, signal });
     const [podObject, setObject] = await Promise.all([get(pods, pod.name), get(statefulSets, set.name)]);
     if (podObject.metadata.uid !== pod.uid || setObject.metadata.generation !== set.generation)
       return { kind: 'unknown', cause: 'it or its StatefulSet has just changed' };
+    const [type, spec] = [typeOf(store), field(podObject, 'spec')];
     return storageOf({
-      pod: { name: pod.name, spec: field(podObject, 'spec'), hasNeverRun: hasNeverRun(field(podObject, 'status')) },
+      pod: { name: pod.name, spec, hasNeverRun: hasNeverRun(field(podObject, 'status')) },
       template: { spec: field(field(field(setObject, 'spec'), 'template'), 'spec'), claims: set.claims },
-      locate: locateData(typeOf(store)),
+      locate: reported === undefined ? locateData(type) : locateReported(type, reported, spec),
       withoutData: store.withoutData,
       findPvc: async (name) =>
         get(persistentVolumeClaims, name).catch((error: unknown) => {

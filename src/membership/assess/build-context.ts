@@ -66,7 +66,7 @@ export function buildContext(
     replicaProblems: replicaProblemsIn(context, before),
     predictedRemoval: undefined,
   };
-  const { copies } = context.facts;
+  const copies = copyHistoryIn(context, before);
   const inFlight = removalProgress.kind === 'inFlight';
   return {
     ...context,
@@ -74,7 +74,7 @@ export function buildContext(
     removalProgress,
     inFlight,
     pendingRemovals,
-    memory: copies ? { ...memory, copies: copyHistoryIn(copies, context, before) } : memory,
+    memory: copies ? { ...memory, copies } : memory,
   };
 }
 

@@ -8,6 +8,9 @@ import type { Target } from '../state/target.ts';
 
 export type DataInputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
 
+/** The one thing that is remembered: copies that differed hold their pods until they are seen to be equal. */
+export type StopInputs = DataInputs & Pick<Context, 'memory'>;
+
 /**
  * Everything that depends on where a store keeps its data. The operator and the plugin both use it, and no code outside this
  * folder compares the kind of data. Only the current observation counts as evidence. Texts are whole sentences.
@@ -21,7 +24,7 @@ export interface DataPolicy {
   // What stopping a pod risks.
 
   /** What a restart of the pod would lose, even beside a quorum. With `isVolatile` it returns with an empty data directory. */
-  readonly stopRisks: (pod: PodFacts, isVolatile: boolean, inputs: DataInputs) => readonly StopRisk[];
+  readonly stopRisks: (pod: PodFacts, isVolatile: boolean, inputs: StopInputs) => readonly StopRisk[];
   /** What scaling the member's pod away would lose or make unreachable. Includes `removalRisk`. */
   readonly scaleDownRisk: (target: Target, inputs: DataInputs) => string | undefined;
   /** Whether advice may suggest replacing a pod's volume. */

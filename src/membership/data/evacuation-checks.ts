@@ -12,7 +12,7 @@ import { longestSilence } from '../state/signs-of-life.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';
-import type { DataInputs } from './data-policy.ts';
+import type { DataInputs, StopInputs } from './data-policy.ts';
 import { refuseDiffering } from './fuller-copies.ts';
 import { commandFor, describeMoveInProgress, firstImmovable, needsUser, othersNeedUser } from './manual-steps.ts';
 import { refuseOverfull, refuseStranded, withDeparted } from './room-checks.ts';
@@ -30,7 +30,7 @@ export const evacuationChecks = [
   ['copiesAgree', copiesAgree],
   // Last, because its advice starts a move, which needs all of the above.
   ['allMovable', allMovable],
-] as const satisfies CheckTable<Target, DataInputs>;
+] as const satisfies CheckTable<Target, StopInputs>;
 
 /** A move by hand needs no version that evacuates. */
 const manualMoveChecks = evacuationChecks.filter(([name]) => name !== 'versionEvacuates');
@@ -48,7 +48,7 @@ export function groupsToMove({ id }: Target, { facts }: Pick<Context, 'facts'>):
   return holdings.kind === 'known' ? holdings.groups.filter(({ assigned }) => assigned.includes(id)) : [];
 }
 
-export function versionEvacuates(target: Target, context: DataInputs): Refusal | undefined {
+export function versionEvacuates(target: Target, context: StopInputs): Refusal | undefined {
   const { raft, settings } = context;
   const old = raft.views.find(({ view }) => view.replicas?.canEvacuate !== true);
   if (!old) return undefined;
@@ -62,7 +62,7 @@ export function versionEvacuates(target: Target, context: DataInputs): Refusal |
 }
 
 /** A move by hand has the risks of an evacuation, so its command is given only if the other checks pass. */
-function firstMove(target: Target, context: DataInputs): Explanation {
+function firstMove(target: Target, context: StopInputs): Explanation {
   const groups = groupsToMove(target, context);
   const [move, ...others] = groups.flatMap((group) => group.moveCommand?.(target.id) ?? []);
   if (!move) return '';
@@ -80,7 +80,7 @@ export interface ManualStep extends UserCommand {
 }
 
 /** Every command of which the member's refusal gives the first. They can be run together. */
-export function manualSteps(target: Target, context: DataInputs): readonly ManualStep[] {
+export function manualSteps(target: Target, context: StopInputs): readonly ManualStep[] {
   const groups = groupsToMove(target, context);
   const isOld = versionEvacuates(target, context) !== undefined;
   if (isOld && !groups.some(({ moveCommand }) => moveCommand?.(target.id))) return [];
@@ -131,7 +131,7 @@ export function roomKept(target: Target, context: DataInputs): Refusal | undefin
   return refuseOverfull(withDeparted([target], context), context, new Set(stopped.map(([id]) => id)));
 }
 
-function copiesAgree(target: Target, context: DataInputs): Refusal | undefined {
+function copiesAgree(target: Target, context: StopInputs): Refusal | undefined {
   return refuseDiffering(target.id, groupsToMove(target, context), context);
 }
 

@@ -6,56 +6,75 @@ import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { someOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
-import type { CopyDifference } from '../model/copies.ts';
+import { differencesAfter } from '../model/copies.ts';
+import type { CopyDifference, UncomparedGroup } from '../model/copies.ts';
 import type { ReplicaGroup } from '../model/evidence.ts';
 import { symptom } from '../model/explanation.ts';
 import { nameOf, podOfMember } from '../model/identity.ts';
-import { certainAmong } from '../state/copy-history.ts';
-import { replicasOf } from '../views/replicas.ts';
-import type { DataInputs, StopRisk } from './data-policy.ts';
+import { holdingsOf, replicasOf } from '../views/replicas.ts';
+import type { DataInputs, StopInputs, StopRisk } from './data-policy.ts';
 import { riskTo } from './memory-risk.ts';
 import type { Holder } from './memory-risk.ts';
+
+type Named = Pick<CopyDifference, 'group'>;
 
 /** What stopping a member risks in the groups that it has listed. With `isVolatile` it returns empty. */
 export function fullerCopyRisks(
   held: readonly ReplicaGroup[],
   { pod, id, noun }: Holder,
   isVolatile: boolean,
-  context: DataInputs,
+  context: StopInputs,
 ): readonly StopRisk[] {
-  const own = differencesIn(held, context).filter(({ fuller }) => fuller.includes(id));
-  const isErased = (group: string) => isVolatile || held.some((each) => each.name === group && each.isInMemory);
-  const exposed = own.filter(({ doubt, group }) => doubt === undefined || (doubt === 'consumed' && isErased(group)));
+  const exposed = differencesIn(held, context).filter(({ fuller }) => fuller.includes(id));
   if (exposed.length > 0) {
-    const groups = exposed.map(({ group }) => ({ name: group }));
-    const short = podsOf(shortIn(exposed), context);
-    const message = `Pod ${pod} has messages that ${someOf(short)} lacks, and could lose them. This affects these ${noun}s: ${namesOf(exposed)}.`;
-    const remedy = sentences(symptom({ kind: 'CopiesDiffer', pods: short }));
-    return [{ of: riskTo('fuller copies', groups), message, remedy, isLasting: true }];
+    const short = someOf(podsOf(shortIn(exposed), context));
+    const message = `Pod ${pod} has messages that ${short} lacks, and could lose them. This affects these ${noun}s: ${namesOf(exposed)}.`;
+    return [lastingRisk(exposed, message, damagedPodsIn(exposed, context))];
   }
-  const wait = whyUncompared(held, own, context);
+  const erased = held.filter(({ isInMemory }) => isVolatile || isInMemory);
+  const surplus = heldLastBy(id, erased, context);
+  if (surplus.length > 0) {
+    const message = `Pod ${pod} has messages that the other copies lack, and it is unknown whether they were consumed. This affects these ${noun}s: ${namesOf(surplus)}.`;
+    return [lastingRisk(surplus, message, [])];
+  }
+  const wait = whyUncompared(held, context);
   return wait === undefined ? [] : [{ message: wait, isLasting: false }];
 }
 
+function lastingRisk(groups: readonly Named[], message: string, pods: readonly string[]): StopRisk {
+  const names = groups.map(({ group }) => ({ name: group }));
+  const remedy = sentences(symptom({ kind: 'CopiesDiffer', pods }));
+  return { of: riskTo('fuller copies', names), message, remedy, isLasting: true };
+}
+
 /** A new replica is copied from the group's leader, which may have the short copy. So no replica of such a group moves. */
-export function refuseDiffering(id: string, groups: readonly ReplicaGroup[], context: DataInputs): Refusal | undefined {
-  const differences = differencesIn(groups, context);
-  const certain = certainAmong(differences);
-  if (certain.length > 0) {
-    const pods = podsOf(shortIn(certain), context);
-    const state = text`Cannot move ${evidence('the store', namesOf(certain))}: ${someOf(pods)} lacks messages that other copies have.`;
-    return refuse('Blocked', 'DataAtRisk', sentences(state, symptom({ kind: 'CopiesDiffer', pods })));
+export function refuseDiffering(id: string, groups: readonly ReplicaGroup[], context: StopInputs): Refusal | undefined {
+  // The short copy of a dead member cannot lead, and only an evacuation gets rid of it.
+  const differences = differencesIn(groups, context).filter(({ short }) =>
+    short.some((each) => context.raft.live.has(each)),
+  );
+  if (differences.length > 0) {
+    const short = someOf(podsOf(shortIn(differences), context));
+    const state = text`Cannot move ${evidence('the store', namesOf(differences))}: ${short} lacks messages that other copies have.`;
+    const remedy = symptom({ kind: 'CopiesDiffer', pods: damagedPodsIn(differences, context) });
+    return refuse('Blocked', 'DataAtRisk', sentences(state, remedy));
   }
-  const surplus = differences.filter(({ doubt, fuller }) => doubt === 'consumed' && fuller.includes(id));
+  const surplus = heldLastBy(id, groups, context);
   const wait =
     surplus.length > 0
       ? `Waiting for it to delete the messages of ${namesOf(surplus)} that the other copies no longer have.`
-      : whyUncompared(groups, differences, context);
+      : whyUncompared(groups, context);
   return wait === undefined ? undefined : refuse('Waiting', 'DataAtRisk', wait);
 }
 
-export function hasShortCopy(id: string, { facts: { replicaPlacement: placement } }: DataInputs): boolean {
-  return placement?.kind === 'known' && shortIn(certainAmong(placement.differences)).includes(id);
+export function hasShortCopy(id: string, context: StopInputs): boolean {
+  return shortIn(knownDifferences(context)).includes(id);
+}
+
+/** The groups of this member whose copies may differ, although that holds nothing. */
+export function uncomparedGroupsOf(id: string, context: DataInputs): readonly string[] {
+  const holdings = holdingsOf(id, context.facts);
+  return holdings.kind === 'known' ? uncomparedIn(holdings.groups, context).map(({ group }) => group) : [];
 }
 
 /** The pods of these members. A member without one keeps its name. */
@@ -64,19 +83,34 @@ export function podsOf(ids: readonly string[], { raft, settings }: DataInputs): 
   return names.map((name) => podOfMember(name, settings) ?? name).toSorted();
 }
 
-function differencesIn(groups: readonly ReplicaGroup[], { facts }: DataInputs): readonly CopyDifference[] {
-  const { differences = [] } = facts.replicaPlacement?.kind === 'known' ? facts.replicaPlacement : {};
-  return differences.filter(({ group }) => groups.some(({ name }) => name === group));
+/** The plugin reads the placement after it has built the context. */
+function knownDifferences({ facts, memory }: StopInputs): readonly CopyDifference[] {
+  return differencesAfter(memory.copies?.differences ?? [], facts.replicaPlacement);
+}
+
+function differencesIn(groups: readonly ReplicaGroup[], context: StopInputs): readonly CopyDifference[] {
+  return knownDifferences(context).filter(({ group }) => groups.some(({ name }) => name === group));
+}
+
+function uncomparedIn(groups: readonly ReplicaGroup[], { facts }: DataInputs): readonly UncomparedGroup[] {
+  const { uncompared = [] } = facts.replicaPlacement?.kind === 'known' ? facts.replicaPlacement : {};
+  const names = new Set(groups.map(({ name }) => name));
+  return uncompared.filter(({ group }) => names.has(group));
+}
+
+function heldLastBy(id: string, groups: readonly ReplicaGroup[], context: DataInputs): readonly UncomparedGroup[] {
+  return uncomparedIn(groups, context).filter((each) => each.why === 'consumed' && each.lastHolders.includes(id));
+}
+
+/** Empty unless each of these differences shows which copy is wrong. */
+function damagedPodsIn(differences: readonly CopyDifference[], context: DataInputs): readonly string[] {
+  return differences.every(({ isDamaged }) => isDamaged) ? podsOf(shortIn(differences), context) : [];
 }
 
 /** Other checks wait for a member that is down or behind. */
-function whyUncompared(
-  groups: readonly ReplicaGroup[],
-  differences: readonly CopyDifference[],
-  context: DataInputs,
-): string | undefined {
+function whyUncompared(groups: readonly ReplicaGroup[], context: DataInputs): string | undefined {
   const { facts, raft } = context;
-  const open = differences.filter(({ doubt }) => doubt === 'unconfirmed');
+  const open = uncomparedIn(groups, context).filter(({ why }) => why === 'unconfirmed');
   if (open.length > 0) return `Waiting to compare the copies of ${namesOf(open)}.`;
   const { replicaPlacement: placement } = facts;
   const silent = [...new Set(groups.flatMap(({ members }) => members))]
@@ -89,6 +123,6 @@ function shortIn(differences: readonly CopyDifference[]): readonly string[] {
   return differences.flatMap(({ short }) => short);
 }
 
-function namesOf(differences: readonly CopyDifference[]): string {
-  return someOf(differences.map(({ group }) => group));
+function namesOf(groups: readonly Named[]): string {
+  return someOf(groups.map(({ group }) => group));
 }

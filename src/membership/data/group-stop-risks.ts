@@ -3,14 +3,14 @@ import type { ReplicaGroup } from '../model/evidence.ts';
 import { knownMembers, memberOfPod } from '../model/identity.ts';
 import type { PodFacts } from '../model/observation.ts';
 import { holdingsOf, notReadYet } from '../views/replicas.ts';
-import type { DataInputs, StopRisk } from './data-policy.ts';
+import type { DataInputs, StopInputs, StopRisk } from './data-policy.ts';
 import { nounOf } from './evacuation-checks.ts';
 import { fullerCopyRisks } from './fuller-copies.ts';
 import { memoryRisks, riskTo } from './memory-risk.ts';
 import type { Holder } from './memory-risk.ts';
 
 /** Whatever has one replica is lost with the pod's memory, or with its data directory. A consumer may have fewer than its group. */
-export function groupStopRisks({ name }: PodFacts, isVolatile: boolean, context: DataInputs): readonly StopRisk[] {
+export function groupStopRisks({ name }: PodFacts, isVolatile: boolean, context: StopInputs): readonly StopRisk[] {
   const { facts, settings, raft } = context;
   const id = String(memberOfPod(name, knownMembers(facts, raft.configuration), settings)?.id);
   const holder = { pod: name, id, noun: nounOf(context) };

@@ -12,7 +12,7 @@ import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
 import { withChartWarnings } from './chart-conflicts.ts';
 import { draftConditions } from './conditions/conditions.ts';
-import { expiringToken } from './conditions/health.ts';
+import { expiringToken, uncomparedCopies } from './conditions/health.ts';
 import type { Reported, Results } from './conditions/results.ts';
 import { noPodReady } from './conditions/serving.ts';
 import { withDefaultStep } from './default-steps.ts';
@@ -49,6 +49,7 @@ export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: Gua
     ...ofPods(absentees, results),
     ...ofMembers(members, results),
     ...results.guard.findings,
+    ...ofCopies(results),
     ...ofToken(results),
   ];
   return {
@@ -100,6 +101,13 @@ function ofMembers(members: Diagnosis['members'], cluster: ClusterAssessment): r
       const finding = findingOf({ source: 'Member', cause: reason, subjects: [target.name || target.id] }, message);
       return verdict === 'Blocked' || verdict === 'Unmanaged' ? withDefaultStep(finding, reason, cluster) : finding;
     });
+}
+
+function ofCopies(results: Results): readonly Finding[] {
+  const note = uncomparedCopies(results);
+  if (note === undefined) return [];
+  const finding = findingOf({ source: 'Data', cause: 'DataNotCompared', subjects: [] }, note);
+  return [{ ...finding, noStep: 'The operator tries again at least every ten minutes.' }];
 }
 
 function ofToken(results: Results): readonly Finding[] {

@@ -178,7 +178,7 @@ export type DataSymptom =
   | { readonly kind: 'GroupNeedsUser'; readonly remedy?: string | undefined; readonly move: UserCommand | undefined }
   /** So do other groups of that member. `replicas` would stop its pod, and is undefined if it is scaled away. */
   | { readonly kind: 'MoreGroupsNeedUser'; readonly statefulSet: string; readonly replicas: number | undefined }
-  /** These pods have the short copies. */
+  /** These pods have the damaged copies. Empty if it is unknown which copies are wrong. */
   | { readonly kind: 'CopiesDiffer'; readonly pods: readonly string[] }
   | { readonly kind: 'GroupsOnlyInMemory' }
   | { readonly kind: 'ConsumersOnlyInMemory'; readonly haveSingleGroups: boolean };

@@ -117,7 +117,7 @@ export function newMemory(uid: string, now: number, quiet: number): Memory {
 /** What outlasts a change of the operator's leader. Another replica may have polled, and the status has what it found. */
 export function afterFailover(memory: Memory): Memory {
   const timers = [...memory.silenceTimers].map(([id, timer]) => [id, { ...timer, observed: undefined }] as const);
-  return { ...memory, silenceTimers: new Map(timers), awake: undefined, outlivedPods: undefined };
+  return { ...memory, silenceTimers: new Map(timers), awake: undefined, outlivedPods: undefined, copies: undefined };
 }
 
 /** A member's removals that were verified as failed, since its last successful one. */

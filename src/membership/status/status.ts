@@ -20,6 +20,7 @@ import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { ScalingPlan } from '../plan/scaling.ts';
 import type { Context } from '../state/context.ts';
+import { copyCheckAfter } from '../state/copy-history.ts';
 import { trimRemovals, withLateRemovals } from '../state/removal-history.ts';
 import { isVerified } from '../state/removal-progress.ts';
 import { lastingProblemOf } from '../state/replica-problems.ts';
@@ -67,6 +68,7 @@ export function renderStatus(
     ...(deletionGuard && { deletionGuard }),
     ...disksAfter(context),
     ...dataCheckAfter(context.facts, context.settings, context.raft, context.state.problem),
+    ...copyCheckAfter(context.memory),
     ...(!hasStayingQuorum(context) && coldStartAfter(context)),
     ...(waits.length > 0 && { waits }),
     ...recordsAfter(context),

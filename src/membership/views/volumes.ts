@@ -68,3 +68,9 @@ export function describeDeletingPvcs(facts: Pick<Facts, 'sets' | 'pods' | 'budge
 export function deletingPvcsWarning(names: readonly string[]): string {
   return `PVCs that are being deleted: ${someOf(names.toSorted())}. Each loses its data when its pod stops, so back it up first.`;
 }
+
+/** Where the server of this pod has just reported that it keeps its data. */
+export function reportedDirectory(podUid: string, { readings }: Pick<Facts, 'readings'>): string | undefined {
+  const { result } = readings.findLast((each) => each.podUid === podUid) ?? {};
+  return result?.kind === 'view' ? result.view.dataDirectory : undefined;
+}

@@ -1,6 +1,6 @@
 /**
- * Whether one copy of a stream lacks messages of another. Servers are never read at the same moment, and each applies
- * acknowledgements and expiry by itself, so only a series of reads can show that.
+ * Whether two copies of a stream are equal, or one lacks messages of the other. Servers are never read at the same moment,
+ * and each applies acknowledgements and expiry by itself, so under traffic only a series of reads can show either.
  */
 import { z } from 'zod';
 
@@ -8,6 +8,7 @@ import { parseTime } from '../../ports/wall-time.ts';
 
 export const stateSchema = z.object({
   messages: z.number().default(0),
+  bytes: z.number().default(0),
   first_seq: z.number().default(0),
   last_seq: z.number().default(0),
   first_ts: z.string().optional(),
@@ -17,49 +18,138 @@ export type State = z.output<typeof stateSchema>;
 /** The states of one copy, the oldest first. */
 export type Series = readonly [State, ...State[]];
 
-type Config = Readonly<Record<string, unknown>>;
-
-/**
- * Whether `short` has lacked messages of `fuller` in all these reads. Once false, it stays false with further reads.
- *
- * A deleted message never returns, so a copy that only lags soon has as many gaps as the other had at first. Constant
- * deletion, as in a busy KV bucket, hides a loss from that test, so the numbers of messages are compared too. That is sound
- * only where every deletion is an entry of the stream's own log.
- */
-export function lacks(short: Series, fuller: Series, config: Config): boolean {
-  if (![short[0], fuller[0]].every(({ last_seq }) => Number.isSafeInteger(last_seq))) return false;
-  if (hasMoreGaps(short, fuller)) return true;
-  const isLogged = config['retention'] === 'limits' && !config['max_age'] && !config['allow_msg_ttl'];
-  return isLogged && short.every(({ messages }) => fuller.every((state) => messages < state.messages));
+/** What may delete the messages of a stream. */
+export interface Retention {
+  readonly config: Readonly<Record<string, unknown>>;
+  /** A server's time at the first read. */
+  readonly now: string | undefined;
 }
 
-/** No lag of `short` explains this. */
-export function hasMoreGaps(short: Series, fuller: Series): boolean {
+/**
+ * Whether the copies were read in the same state. Under traffic, it suffices that each has passed where the other began,
+ * and that both always had the same number of gaps, or of messages.
+ */
+export function areEqual(one: Series, other: Series, { config }: Retention): boolean {
+  if (one.some((state) => other.some((each) => isSame(state, each)))) return true;
+  if ([one, other].every((series) => series.at(-1)?.messages === 0)) return true;
+  if (![one, other].every(isExact) || !hasPassed(one, other) || !hasPassed(other, one)) return false;
+  const isConstant = (measure: (state: State) => number) => new Set([...one, ...other].map(measure)).size === 1;
+  // A size limit gives a copy with a gap as many messages as the others.
+  return isConstant(gapsIn) || (isConstant(({ messages }) => messages) && !dropsOldest(config));
+}
+
+function isSame(one: State, other: State): boolean {
+  return one.messages === other.messages && one.last_seq === other.last_seq && startOf(one) === startOf(other);
+}
+
+function hasPassed(copy: Series, other: Series): boolean {
+  return hasReached(copy, other) && copy.some((state) => startOf(state) >= startOf(other[0]));
+}
+
+/** Whether `short` has seemed to lack messages of `fuller` in all these reads. */
+export function seemsToLack(short: Series, fuller: Series, retention: Retention): boolean {
+  if (fuller[0].messages === 0 || ![short, fuller].every(isExact)) return false;
+  if (hasGapInsteadOfNewer(short, fuller, retention)) return true;
+  if (isExpiring(short[0], fuller[0], retention) || isTrimmed(short, fuller, retention)) return false;
+  return hasMoreDeleted(short, fuller) || hasFewer(short, fuller, retention);
+}
+
+/** Whether lag does not explain what `seemsToLack` found. A copy that is behind has not applied the same deletions either. */
+export function isConfirmed(short: Series, fuller: Series, retention: Retention): boolean {
+  if (!hasReached(fuller, short)) return false;
+  if (hasMoreDeleted(short, fuller)) return true;
+  if (hasFewer(short, fuller, retention)) return hasReached(short, fuller);
+  // A copy that is not behind cannot begin earlier, unless it has kept other messages.
+  return short.some((own) => fuller.some((each) => own.last_seq >= each.last_seq && own.first_seq < each.first_seq));
+}
+
+/** A fuller copy that is stuck, as on a full volume, needs the restart that a suspicion would hold. */
+export function isCatchingUp(fuller: Series, short: Series): boolean {
+  return !hasReached(fuller, short) && fuller.some(({ last_seq }) => last_seq > fuller[0].last_seq);
+}
+
+/** Whether `short` lacks more than all the messages of `fuller` up to the sequence number `consumed`. */
+export function lacksMoreThan(consumed: number, short: Series, fuller: Series): boolean {
+  const explained = (state: State) => absentFrom(state) + Math.max(consumed - state.first_seq + 1, 0);
+  return fuller.every((state) => explained(state) < absentFrom(short[0]));
+}
+
+/** A deleted message never returns, so a copy that only lags soon has as many deleted as the other had at first. */
+function hasMoreDeleted(short: Series, fuller: Series): boolean {
   return fuller.every((state) => absentFrom(state) < absentFrom(short[0]));
 }
 
-/** Whether `copy` has since received everything that `other` had at the first read. */
-export function hasReached(copy: Series, other: Series): boolean {
-  return copy.some(({ last_seq }) => last_seq >= other[0].last_seq);
+/** For constant deletion, as in a busy KV bucket. It is sound only while every deletion is an entry of the stream's log. */
+function hasFewer(short: Series, fuller: Series, retention: Retention): boolean {
+  const { retention: policy, allow_msg_ttl } = retention.config;
+  const isLogged = policy === 'limits' && !allow_msg_ttl && !mayBeDue(fuller[0], retention);
+  return isLogged && short.every(({ messages }) => fuller.every((state) => messages < state.messages));
 }
 
-export function isAdvancing(copy: Series): boolean {
-  return copy.some(({ last_seq }) => last_seq > copy[0].last_seq);
+/** The share of `max_bytes` above which the oldest messages may have been dropped for a large one. */
+const nearlyFull = 0.8;
+
+/** In a full stream, a copy that has lost messages has room to keep older ones, so its count shows nothing. */
+function hasGapInsteadOfNewer(short: Series, fuller: Series, retention: Retention): boolean {
+  const { config } = retention;
+  if (config['retention'] !== 'limits' || !dropsOldest(config) || mayBeDue(short[0], retention)) return false;
+  const { messages, bytes } = fuller[0];
+  const isFull = messages >= limitOf(config['max_msgs']) || bytes >= nearlyFull * limitOf(config['max_bytes']);
+  return isFull && short.every((own) => fuller.every((each) => gapsIn(own) > gapsIn(each)));
+}
+
+/** How many messages of average size may still fit into a stream that has just dropped a larger one. */
+const spareMessages = 4;
+
+/** Whether `max_bytes` explains why a copy without gaps has dropped old messages that a copy with a gap has kept. */
+function isTrimmed(copy: Series, other: Series, retention: Retention): boolean {
+  const [first] = copy;
+  const room = limitOf(retention.config['max_bytes']) - first.bytes;
+  const isFull = room < (spareMessages * first.bytes) / first.messages;
+  return isFull && gapsIn(first) === 0 && hasGapInsteadOfNewer(other, copy, retention);
+}
+
+function dropsOldest({ discard, max_msgs, max_bytes }: Retention['config']): boolean {
+  return discard !== 'new' && Math.min(limitOf(max_msgs), limitOf(max_bytes)) < Infinity;
+}
+
+/** NATS writes -1 or 0 for no limit. */
+function limitOf(setting: unknown): number {
+  return typeof setting === 'number' && setting > 0 ? setting : Infinity;
+}
+
+/** Whether `copy` has since received everything that `other` had at the first read. */
+function hasReached(copy: Series, other: Series): boolean {
+  return copy.some(({ last_seq }) => last_seq >= other[0].last_seq);
 }
 
 /** Milliseconds by which the clocks and the expiry timers of two servers may differ. */
 const expiryMargin = 60_000;
 
-/** Whether `max_age` explains the difference: only the oldest messages are missing, and they are due at `now`. */
-export function isExpiring(short: State, fuller: State, config: Config, now: string | undefined): boolean {
-  const { max_age: nanoseconds, allow_msg_ttl: mayNeverExpire } = config;
-  if (typeof nanoseconds !== 'number' || nanoseconds <= 0 || gapsIn(short) > gapsIn(fuller)) return false;
-  const left = timeOf(fuller.first_ts) + nanoseconds / 1e6 - timeOf(now);
-  return left < expiryMargin && (left > -expiryMargin || mayNeverExpire !== true);
+/** Whether `max_age` explains the difference: only the oldest messages are missing, and they are due. */
+function isExpiring(short: State, fuller: State, retention: Retention): boolean {
+  const left = timeLeft(fuller, retention);
+  const isExempt = left <= -expiryMargin && retention.config['allow_msg_ttl'] === true;
+  return gapsIn(short) <= gapsIn(fuller) && left < expiryMargin && !isExempt;
+}
+
+function mayBeDue(state: State, retention: Retention): boolean {
+  const left = timeLeft(state, retention);
+  return Number.isNaN(left) || left < expiryMargin;
+}
+
+/** Milliseconds until `max_age` deletes the oldest message. NaN if its age is unknown. */
+function timeLeft({ first_ts }: State, { config, now }: Retention): number {
+  const nanoseconds = limitOf(config['max_age']);
+  return nanoseconds === Infinity ? Infinity : timeOf(first_ts) + nanoseconds / 1e6 - timeOf(now);
 }
 
 function timeOf(text = ''): number {
   return parseTime(text) ?? NaN;
+}
+
+function isExact([{ last_seq }]: Series): boolean {
+  return Number.isSafeInteger(last_seq);
 }
 
 /** How many sequence numbers up to its last have no message. */
@@ -69,5 +159,10 @@ function absentFrom({ last_seq, messages }: State): number {
 
 /** The same between its first and its last. */
 function gapsIn(state: State): number {
-  return state.messages === 0 ? 0 : absentFrom(state) - state.first_seq + 1;
+  return absentFrom(state) - startOf(state) + 1;
+}
+
+/** An empty copy has no first message. */
+function startOf({ messages, first_seq, last_seq }: State): number {
+  return messages === 0 ? last_seq + 1 : first_seq;
 }

@@ -1,9 +1,9 @@
-import type { CopyComparison, CopyDifference } from '../../membership/model/copies.ts';
+import type { CopyComparison } from '../../membership/model/copies.ts';
 import type { ReplicaGroup, ReplicaPlacement } from '../../membership/model/evidence.ts';
 import type { AdminNode, Sleep } from '../common/driver.ts';
 import { isOverLimit } from '../common/errors.ts';
 import { describeFailure } from './client.ts';
-import { findDifferences } from './copies.ts';
+import { compareStreams } from './copies.ts';
 import { groupsOf } from './groups.ts';
 import { findHidden } from './hidden.ts';
 import { listStreams } from './listing.ts';
@@ -43,9 +43,9 @@ export async function readReplicas(
   const reports = all.filter((report) => follows(report, leader));
   const groups = groupsOf(reports);
   if ('kind' in groups) return groups;
-  const [hidden, differences] = await Promise.all([
+  const [hidden, compared] = await Promise.all([
     findHidden({ leader, reports, groups, listings }),
-    findDifferences(reports, sleep),
+    compareStreams(reports, sleep),
   ]);
   const capacities = new Map(reports.map((report) => [report.meta.id, capacitiesOf(report)]));
   const placement = {
@@ -54,7 +54,7 @@ export async function readReplicas(
     capacities,
     groups,
     hidden,
-    ...ifAny(differences),
+    ...compared,
     ...(!withConsumers && { omitsConsumers: true }),
   } as const;
   if (hidden.kind === 'unknown' || hidden.names.length === 0 || reports.length === leader.members.length)
@@ -77,12 +77,8 @@ export async function compareCopies(nodes: readonly AdminNode[], sleep: Sleep): 
   return {
     kind: 'known',
     reporters: reports.map(({ meta }) => meta.id),
-    ...ifAny(await findDifferences(reports, sleep)),
+    ...(await compareStreams(reports, sleep)),
   };
-}
-
-function ifAny(differences: readonly CopyDifference[]): { readonly differences?: readonly CopyDifference[] } {
-  return differences.length > 0 ? { differences } : {};
 }
 
 /** From a second `reading` of the reporters, because a stream that was created after their first report only seems hidden. */

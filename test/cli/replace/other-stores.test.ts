@@ -51,6 +51,26 @@ describe('NATS', () => {
     });
   });
 
+  test('a stream whose copies cannot be compared is named, and holds nothing', async () => {
+    const store = { streams: { JOBS: [0, 1, 2] }, settings: { retention: 'workqueue' } };
+    const { verdict, notes } = await nats({ ...store, messages: [71, 100, 100] });
+    expect(verdict).toBe('healthy');
+    expect(notes.join('\n')).toMatch(/Not verified: .* every message of APP.JOBS\./);
+    expect(notes.join('\n')).not.toContain('all committed data');
+    expect((await nats(store)).notes.join('\n')).toMatch(/^(?!.*Not verified).*all committed data/s);
+  });
+
+  test.each([
+    ['/data/jetstream', 'healthy'],
+    ['/tmp/nats/jetstream', 'unknown'],
+  ])('a server that reports the directory %s is %s', async (storeDir, verdict) => {
+    const replacement = await nats({ streams: { SAFE: [0, 1, 2] }, storeDir }, { acceptDataLoss: true });
+    expect(replacement.verdict).toBe(verdict);
+    expect(replacement.notes.join().includes('keeps its data in /tmp/nats, which is not on')).toBe(
+      verdict === 'unknown',
+    );
+  });
+
   test('no flag accepts a replica that is only behind', async () => {
     const replacement = await nats({ streams: { SAFE: [0, 1, 2] }, lagging: [1] }, { acceptDataLoss: true });
     expect(replacement).toMatchObject({ verdict: 'findings', notes: [expect.stringContaining('db-1')], commands: [] });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 
 import type { StoreType } from '../../../src/api/stores.ts';
-import { locateData } from '../../../src/controller/observe/data-location.ts';
+import { locateData, locateReported } from '../../../src/controller/observe/data-location.ts';
 import { storageOf } from '../../../src/controller/observe/pod-storage.ts';
 
 const volumes = [
@@ -14,11 +14,16 @@ const script = (text: string) => ({ image: 'etcd', command: ['sh', '-c', text], 
 const onPvc = etcd('--data-dir=/pvc/etcd');
 const backup = (directory: string) => script(`etcdutl snapshot restore --initial-cluster=a --data-dir=${directory}`);
 
-async function kindOf(type: StoreType, containers: readonly object[], next = containers): Promise<string> {
+async function kindOf(
+  type: StoreType,
+  containers: readonly object[],
+  next = containers,
+  reported?: string,
+): Promise<string> {
   const { kind } = await storageOf({
     pod: { name: 'db-0', spec: { containers, volumes }, hasNeverRun: false },
     template: { spec: { containers: next, volumes }, claims: [] },
-    locate: locateData(type),
+    locate: reported === undefined ? locateData(type) : locateReported(type, reported, { containers, volumes }),
     findPvc: async (name) => ({ metadata: { name, uid: name, resourceVersion: '1' } }),
   });
   return kind;
@@ -63,4 +68,18 @@ test.each<readonly [string, string, readonly object[]]>([
   ['a new sidecar', 'kept', [backup('/scratch'), onPvc]],
 ])('under a template with %s, the data of etcd is %s', async (_, kind, next) =>
   expect(await kindOf('Etcd', [onPvc], next)).toBe(kind),
+);
+
+const nats = (mountPath: string, ...args: readonly string[]) => [
+  { image: 'nats', command: ['nats-server'], args, volumeMounts: [{ name: 'pvc', mountPath }] },
+];
+
+test.each<[string, readonly object[], readonly object[], string, string]>([
+  ['beside a PVC at the usual place', nats('/data'), nats('/data'), '/tmp/nats', 'volatile'],
+  ['on a PVC at another place', nats('/js'), nats('/js'), '/js/nats', 'kept'],
+  ['whose PVC is then mounted elsewhere', nats('/js'), nats('/data'), '/js', 'volatile'],
+  ['whose flag has a variable', nats('/js', '-sd=/js/$(POD)'), nats('/js', '-sd=/js/$(POD)'), '/js/db-0', 'kept'],
+  ['that the next template changes', nats('/js', '-sd=/js/a'), nats('/js', '-sd=/js/b'), '/js/a', 'volatile'],
+])('a reported directory %s', async (_, containers, next, reported, kind) =>
+  expect(await kindOf('Nats', containers, next, reported)).toBe(kind),
 );

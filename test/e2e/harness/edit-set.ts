@@ -1,6 +1,7 @@
 import type { Manifest } from '../../testbed/kube-object.ts';
 
 interface EditableContainer {
+  args?: string[];
   env: object[];
   readinessProbe?: object;
   volumeMounts: object[];

@@ -123,6 +123,10 @@ export const fullStatus: Change = {
       remaining: 1,
     },
   ],
+  copyCheck: {
+    differences: [{ group: 'APP/ORDERS', short: ['arc-2'], fuller: ['arc-0', 'arc-1'], isDamaged: true }],
+    error: 'request timed out',
+  },
   dataCheck: {
     voters: ['arc-reader-0'],
     required: ['arc-reader-0'],

@@ -106,6 +106,7 @@ export {
   survivorLags,
 } from './nats-streams-at-risk.ts';
 export { natsAuthCallout, natsMissingPermission, natsWrongUsers } from './nats-credentials.ts';
+export { natsOutsideItsPvc } from './nats-data-directory.ts';
 export { natsGuardedRollout, natsNeverCurrent, natsPlannedUnderGuard, natsWithoutCredentials } from './nats-guards.ts';
 export { recoverNats } from './nats-recovery.ts';
 export { movedByHand, natsUpgrade, removedByHand } from './nats-versions.ts';

@@ -1,85 +1,37 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
-import type { CopyDifference } from '../../../src/membership/model/copies.ts';
 import { HttpError } from '../../../src/ports/http.ts';
-import { findDifferences } from '../../../src/stores/nats/copies.ts';
 import type { State } from '../../../src/stores/nats/copy-rules.ts';
-import type { Report } from '../../../src/stores/nats/report.ts';
-import { FakeHttp } from '../fake-http.ts';
-import { httpResponse } from '../scripted-http.ts';
 import { driver, ids, Replay } from './recordings.ts';
+import { compare, now, series, state } from './scripted-copies.ts';
+import type { Reads, Surroundings } from './scripted-copies.ts';
 
-const now = '2026-01-01T12:00:00Z';
 const hour = 3.6e12;
 const workQueue = { retention: 'workqueue' };
-
-/** A server's state in each read. The last one repeats. `gone` is a stream that it no longer has. */
-type Reads = readonly (State | Error | 'gone')[];
-
-const state = (messages: number, last_seq: number, more: Partial<State> = {}): State => ({
-  messages,
-  first_seq: 1,
-  last_seq,
-  ...more,
-});
 const full = [state(100, 100)];
 const holed = [state(71, 100)];
-const series = (each: (read: number) => State): Reads => [0, 1, 2, 3].map(each);
+const old = (first_ts: string) => [state(100, 100, { first_ts })];
+const beheaded = [state(71, 100, { first_seq: 30 })];
+const timeout = new HttpError('timeout', 'timed out');
+/** A bucket in which one key is updated all the time. */
+const updated = (keys: number, lag = 0, first_ts = now) =>
+  series((n) => state(keys, 1000 + 900 * n - lag, { first_ts }));
 
-/** Compares one stream on the servers a, b, c. */
-async function compare(copies: readonly Reads[], config: object = {}) {
-  const pauses: number[] = [];
-  const reports = copies.map((reads, index) => {
-    const stream = (read: number) => ({ name: 'S', stream_raft_group: 'G', state: reads[read] ?? reads.at(-1) });
-    const http = new FakeHttp(() => {
-      const next = stream(pauses.length);
-      if (next.state instanceof Error) return next.state;
-      return httpResponse(200, {
-        account_details: [{ id: 'A', ...(next.state !== 'gone' && { stream_detail: [next] }) }],
-      });
-    });
-    const first = { ...stream(0), cluster: { raft_group: 'G' }, config: { retention: 'limits', ...config } };
-    return {
-      node: { http, origin: 'http://nats:8222', timeout: 2000 },
-      server: { now },
-      meta: { id: 'abc'[index] },
-      holdings: { account_details: [{ id: 'A', stream_detail: [first] }] },
-    } as unknown as Report;
-  });
-  const differences = await findDifferences(reports, async (pause) => void pauses.push(pause));
-  return { found: differences.map(describeDifference).join(), rereads: pauses.length };
-}
-
-function describeDifference({ short, fuller, doubt }: CopyDifference): string {
-  return [short.join(''), '<', fuller.join(''), doubt ?? []].flat().join(' ');
-}
-
-describe('a difference', () => {
-  const old = (first_ts: string) => [state(100, 100, { first_ts })];
-  const beheaded = [state(71, 100, { first_seq: 30 })];
-  const timeout = new HttpError('timeout', 'timed out');
-
+describe('copies differ', () => {
   test.each<[string, readonly Reads[], object, string]>([
-    ['a lost block', [full, full, holed], {}, 'c < ab'],
-    ['a lost first block', [full, beheaded, full], {}, 'b < ac'],
+    ['a lost block', [full, full, holed], {}, 'c < ab damaged'],
+    ['a lost first block', [full, beheaded, full], {}, 'b < ac damaged'],
     ['two lost blocks, or a missed deletion', [full, holed, holed], {}, 'bc < a'],
     ['three different copies', [full, [state(90, 100)], holed], {}, 'bc < ab'],
-    ['a lost block in a work queue', [full, full, holed], workQueue, 'c < ab'],
-    ['missed acknowledgements', [full, holed, holed], workQueue, 'bc < a consumed'],
-    ['other missed acknowledgements', [full, [state(90, 100)], holed], workQueue, 'bc < ab consumed'],
     [
       'a lost block under more traffic than it held',
       [series((n) => state(100 + 900 * n, 100 + 900 * n)), series((n) => state(171 + 900 * n, 200 + 900 * n))],
       {},
       'b < a',
     ],
-    [
-      'lost keys in a busy bucket',
-      [series((n) => state(100, 1000 + 900 * n)), series((n) => state(71, 1100 + 900 * n))],
-      {},
-      'b < a',
-    ],
+    ['lost keys in a busy bucket', [updated(100, 100), updated(71)], {}, 'b < a'],
+    ['lost keys in a busy bucket, none of which is due', [updated(100, 100), updated(71)], { max_age: hour }, 'b < a'],
     ['old messages that are not due', [old('2026-01-01T11:30:00Z'), beheaded], { max_age: hour }, 'b < a'],
     ['an emptied copy, of messages whose age is unknown', [full, [state(0, 100)]], { max_age: hour }, 'b < a'],
     ['a gap beside messages that are due', [old('2026-01-01T11:00:00Z'), holed], { max_age: hour }, 'b < a'],
@@ -89,46 +41,186 @@ describe('a difference', () => {
       { max_age: hour, allow_msg_ttl: true },
       'b < a',
     ],
-    ['a server that stops responding', [full, [...holed, timeout]], {}, 'b < a unconfirmed'],
+    ['messages with a TTL, of which a majority shows nothing', [full, full, holed], { allow_msg_ttl: true }, 'c < ab'],
     ['one of three that stops responding', [full, [...full, timeout], holed], {}, 'c < a'],
-    ['a fuller copy that is catching up', [series((n) => state(10 + n, 10 + n)), holed], {}, 'b < a unconfirmed'],
-  ])('is found for %s', async (_, copies, config, expected) =>
-    expect((await compare(copies, config)).found).toBe(expected),
+  ])('with %s', async (_, copies, config, expected) => expect((await compare(copies, config)).found).toBe(expected));
+});
+
+describe('in a full stream', () => {
+  const atLimit = { max_bytes: 10_000 };
+  const intact = [state(100, 135, { first_seq: 36 })];
+  const refilled = (messages: number) => [state(messages, 135, { first_seq: 7, bytes: 10_000 })];
+  const moving = (first: number, lag = 0) =>
+    series((n) => state(100, 135 + 5 * n - lag, { first_seq: first + 5 * n - lag }));
+
+  test.each<[string, readonly Reads[], object, string]>([
+    [
+      'a copy that has kept older messages instead is short',
+      [intact, refilled(100), intact],
+      atLimit,
+      'b < ac damaged',
+    ],
+    ['also at max_msgs', [intact, refilled(100), intact], { max_msgs: 100 }, 'b < ac damaged'],
+    ['also if those are more', [intact, refilled(110), intact], atLimit, 'b < ac damaged'],
+    ['also under traffic', [moving(36, 1), moving(7), moving(36)], atLimit, 'b < ac damaged'],
+    ['both may be, if the other has room', [intact, refilled(110)], { max_bytes: 11_000 }, 'ab < ab'],
+    ['a lost first block is not taken for the limit', [[state(90, 100)], beheaded], { max_bytes: 9000 }, 'b < a'],
+    ['equal counts alone are not equal', [intact, refilled(100)], { ...atLimit, discard: 'new' }, 'busy'],
+    ['a copy that only lags is equal', [moving(36, 2), moving(36)], atLimit, 'equal'],
+    ['a gap that may just be expiring is unknown', [intact, refilled(100)], { ...atLimit, max_age: hour }, 'busy'],
+    [
+      'a copy that has yet to drop its gap is unknown',
+      [moving(36), series((n) => state(100, 100 + n, { first_seq: n - 9 }))],
+      atLimit,
+      'busy',
+    ],
+  ])('%s', async (_, copies, config, expected) => expect((await compare(copies, config)).found).toBe(expected));
+});
+
+describe('where consumers delete messages', () => {
+  const interest = { retention: 'interest' };
+  const emptied = [state(0, 100)];
+  const filter = { filter_subject: 'S.a' };
+
+  test.each<[string, readonly Reads[], object, Surroundings, string]>([
+    [
+      'a copy that lacks undelivered ones is damaged',
+      [full, full, holed],
+      workQueue,
+      { consumers: [[10]] },
+      'c < ab damaged',
+    ],
+    [
+      'one that may lack only delivered ones is not',
+      [full, full, holed],
+      workQueue,
+      {
+        consumers: [
+          [0, filter],
+          [29, filter],
+        ],
+      },
+      'consumed',
+    ],
+    ['a majority shows nothing', [full, emptied, full], workQueue, {}, 'consumed'],
+    ['a single fuller copy is their last holder', [full, holed, holed], workQueue, {}, 'consumed a'],
+    ['so is the one in the middle', [full, [state(90, 100)], holed], workQueue, {}, 'consumed ab'],
+    [
+      'a source explains any difference',
+      [full, emptied, emptied],
+      workQueue,
+      { consumers: [[0]], other: { sources: [{ name: 'S' }] } },
+      'consumed',
+    ],
+    [
+      'so does a mirror',
+      [full, emptied, full],
+      workQueue,
+      { consumers: [[0]], other: { mirror: { name: 'S' } } },
+      'consumed',
+    ],
+    [
+      'a source of another stream does not',
+      [full, emptied, full],
+      workQueue,
+      { consumers: [[0]], other: { sources: 'S' } },
+      'b < ac damaged',
+    ],
+    [
+      'the slowest consumer of an interest stream decides',
+      [full, full, holed],
+      interest,
+      { consumers: [[100], [10]] },
+      'c < ab damaged',
+    ],
+    [
+      'unless it has a filter',
+      [full, full, holed],
+      interest,
+      { consumers: [[100], [10, { filter_subjects: ['S.a'] }]] },
+      'consumed',
+    ],
+  ])('%s', async (_, copies, config, surroundings, expected) =>
+    expect((await compare(copies, config, surroundings)).found).toBe(expected),
+  );
+});
+
+describe('no difference is found', () => {
+  test.each<[string, readonly Reads[], object, string, number]>([
+    ['equal copies', [full, full, full], {}, 'equal', 0],
+    ['empty copies', [[state(0, 100, { first_seq: 101 })], [state(0, 0, { first_seq: 0 })]], workQueue, 'equal', 0],
+    ['a copy that is a message behind', [full, [state(99, 99), ...full]], {}, 'equal', 1],
+    ['a purge in progress', [[...full, ...full, state(0, 100)], [state(0, 100)]], {}, 'equal', 2],
+    [
+      'a growing stream',
+      [0, 1].map((lag) => series((n) => state(100 + 9 * n - lag, 100 + 9 * n - lag))),
+      {},
+      'equal',
+      1,
+    ],
+    ['a busy bucket', [updated(100, 1), updated(100)], { allow_msg_ttl: true }, 'equal', 1],
+    ['a busy bucket whose keys may expire', [updated(100, 100), updated(71)], { allow_msg_ttl: true }, 'busy', 1],
+    ['an empty new copy of a work queue', [[state(5, 100)], [state(0, 0)]], workQueue, 'busy', 1],
+    ['a stream that is deleted', [[...full, 'gone'], holed], {}, 'busy', 1],
+    ['a clock that is ahead', [old('2026-01-01T11:00:20Z'), beheaded], { max_age: hour }, 'busy', 1],
+    ['an expiry timer that is late', [old('2026-01-01T10:00:00Z'), beheaded], { max_age: hour }, 'busy', 1],
+    ['a copy that is stuck on a full volume', [full, [state(0, 500)]], workQueue, 'busy', 3],
+    ['a new copy that is being filled', [full, series((n) => state(n + 1, n + 1))], {}, 'busy', 3],
+    ['sequence numbers that a double cannot hold', [[state(9, 2 ** 60)], [state(1, 2 ** 60)]], {}, 'busy', 1],
+    ['a server that stops responding', [full, [...holed, timeout]], {}, 'unconfirmed', 1],
+    ['a fuller copy that is catching up', [series((n) => state(10 + n, 10 + n)), holed], {}, 'unconfirmed', 3],
+  ])('for %s', async (_, copies, config, found, rereads) =>
+    expect(await compare(copies, config)).toEqual({ found, rereads }),
+  );
+});
+
+describe('servers that apply one history with different delays', () => {
+  const steps = fc.array(fc.record({ published: fc.nat(20), deleted: fc.array(fc.nat(), { maxLength: 10 }) }), {
+    minLength: 12,
+    maxLength: 12,
+  });
+  const delays = fc.array(fc.tuple(fc.nat(2), fc.nat(2), fc.nat(2), fc.nat(2)), { minLength: 2, maxLength: 3 });
+  const configs = fc.constantFrom<{ readonly max_msgs?: number; readonly [key: string]: unknown }>(
+    {},
+    workQueue,
+    { allow_msg_ttl: true },
+    { max_msgs: 30 },
   );
 
-  test.each<[string, readonly Reads[], object, number]>([
-    ['equal copies', [full, full, full], {}, 0],
-    ['an empty new copy of a work queue', [[state(5, 100)], [state(0, 0)]], workQueue, 0],
-    ['a copy that is a message behind', [full, [state(99, 99), ...full]], {}, 1],
-    ['a purge in progress', [[...full, ...full, state(0, 100)], [state(0, 100)]], {}, 2],
-    ['a stream that is deleted', [[...full, 'gone'], holed], {}, 1],
-    ['a clock that is ahead', [old('2026-01-01T11:00:20Z'), beheaded], { max_age: hour }, 0],
-    ['an expiry timer that is late', [old('2026-01-01T10:00:00Z'), beheaded], { max_age: hour }, 0],
-    ['a copy that is stuck on a full volume', [full, [state(0, 500)]], workQueue, 3],
-    ['a new copy that is being filled', [full, series((n) => state(n + 1, n + 1))], {}, 3],
-    ['sequence numbers that a double cannot hold', [[state(9, 2 ** 60)], [state(1, 2 ** 60)]], {}, 0],
-  ])('is not found for %s', async (_, copies, config, rereads) =>
-    expect(await compare(copies, config)).toEqual({ found: '', rereads }),
-  );
+  test('never differ', async () => {
+    const property = fc.asyncProperty(steps, delays, configs, async (changes, servers, config) => {
+      let [held, last]: [number[], number] = [[], 0];
+      const history = changes.map(({ published, deleted }) => {
+        for (const index of deleted) held.splice(index % Math.max(held.length, 1), 1);
+        held = [...held, ...Array.from({ length: published }, () => ++last)].slice(-(config.max_msgs ?? Infinity));
+        return state(held.length, last, { first_seq: held[0] ?? last + 1 });
+      });
+      const copies = servers.map((own) => own.map((delay, read) => history[3 * read + 2 - delay] as State));
+      expect(['equal', 'busy']).toContain((await compare(copies, config, { consumers: [[0]] })).found);
+    });
+    await fc.assert(property, { seed: 86, numRuns: 1000 });
+  });
 
-  test('is never found between servers that apply one history with different delays', async () => {
-    const step = fc.record({ published: fc.nat(20), deleted: fc.nat(20) });
-    const delays = fc.array(fc.tuple(fc.nat(2), fc.nat(2), fc.nat(2), fc.nat(2)), { minLength: 2, maxLength: 3 });
+  test('are never equal if one has lost messages that the others keep', async () => {
+    const traffic = fc.array(fc.nat(200), { minLength: 12, maxLength: 12 });
     const property = fc.asyncProperty(
-      fc.array(step, { minLength: 12, maxLength: 12 }),
+      traffic,
       delays,
-      fc.constantFrom({}, workQueue, { allow_msg_ttl: true }),
-      async (steps, servers, config) => {
-        let [messages, last] = [0, 0];
-        const history = steps.map(({ published, deleted }) => {
-          [messages, last] = [Math.max(messages + published - deleted, 0), last + published];
-          return state(messages, last);
-        });
-        const copies = servers.map((own) => own.map((delay, read) => history[3 * read + 2 - delay] as State));
-        expect((await compare(copies, config)).found).toBe('');
+      fc.integer({ min: 1, max: 50 }),
+      fc.boolean(),
+      async (published, servers, lost, isBucket) => {
+        let last = 100;
+        const history = published.map((count) => (last += count));
+        const copies = servers.map((own, server) =>
+          own.map((delay, read) => {
+            const sequence = Number(history[3 * read + 2 - delay]);
+            return state((isBucket ? 100 : sequence) - (server === 0 ? lost : 0), sequence);
+          }),
+        );
+        expect((await compare(copies, { allow_msg_ttl: true })).found).not.toBe('equal');
       },
     );
-    await fc.assert(property, { seed: 86, numRuns: 300 });
+    await fc.assert(property, { seed: 99, numRuns: 1000 });
   });
 });
 
@@ -151,7 +243,7 @@ describe('on recorded servers', () => {
     const replay = new Replay('all running').setStream('state.last_seq', 100).setStream('state.messages', 100);
     replay.setStream('state.messages', 71, 'nats-2');
     expect(await driver.readReplicas?.(replay.nodes())).toMatchObject({
-      differences: [{ group: 'APP/R3', short: [ids[2]], doubt: 'unconfirmed' }],
+      uncompared: [{ group: 'APP/R3', why: 'unconfirmed' }],
     });
   });
 });

@@ -14,7 +14,7 @@ func extendMonitor(nats *server.Server, requests *tracer) {
 	if !isEnabled {
 		return
 	}
-	reads := map[string]http.HandlerFunc{"/varz": nats.HandleVarz, "/jsz": nats.HandleJsz, "/raftz": nats.HandleRaftz}
+	reads := map[string]http.HandlerFunc{"/varz": nats.HandleVarz, "/jsz": withContainerPaths(nats.HandleJsz), "/raftz": nats.HandleRaftz}
 	for path, handle := range reads {
 		mux.HandleFunc("GET "+path, func(response http.ResponseWriter, request *http.Request) {
 			handle(response, request)

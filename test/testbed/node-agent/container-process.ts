@@ -66,6 +66,8 @@ export async function containerProcess(
     env: {
       PATH: [dirname(executable), process.env['PATH']].join(delimiter),
       HOSTNAME: pod.spec.hostname ?? pod.metadata.name,
+      // For a server that reports its own paths.
+      POD_MOUNTS: JSON.stringify(mounts),
       ...host.extraEnv(pod, address),
       ...Object.fromEntries(own),
     },

@@ -4,6 +4,8 @@ import { createHash } from 'node:crypto';
 import { render } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { sentences } from '../../../api/advice/text.ts';
+import { someOf } from '../../../api/text.ts';
+import { uncomparedGroupsOf } from '../../../membership/data/fuller-copies.ts';
 import { explain } from '../../../membership/diagnose/advice/explain.ts';
 import { firstFailure } from '../../../membership/model/check.ts';
 import { inTermsOfFlags } from '../../io/arguments.ts';
@@ -31,7 +33,7 @@ export interface Plan {
 }
 
 export function planFor(subject: Subject): Plan | Objection {
-  const { pod, members, workload, volumes, record } = subject;
+  const { pod, members, workload, volumes, record, cluster } = subject;
   const data = firstFailure(replacementChecks, subject, rolloutOf(subject)) ?? dataEvidence(subject);
   if ('verdict' in data) return { ...data, message: forUser(data.message, subject) };
   const procedure = procedures[workload.type](subject);
@@ -52,8 +54,10 @@ export function planFor(subject: Subject): Plan | Objection {
     .update(JSON.stringify([pod.uid, members.map((member) => member.id), losses, unkept, subject.isStranded]))
     .digest('hex')
     .slice(0, 10);
+  const uncompared = subject.isLive ? members.flatMap((each) => uncomparedGroupsOf(each.id, cluster.context)) : [];
   const notes = [
-    describeData(data, subject, losses.length > 0),
+    describeData(data, subject, losses.length > 0 || uncompared.length > 0),
+    ...describeUncompared(pod.name, uncompared),
     ...warnings(subject),
     ...volumeNotes(volumes),
     describeJoin(procedure.joins),
@@ -72,6 +76,14 @@ export function lossRefusal(losses: readonly string[]): Message {
 
 export function forUser(message: Message, { inspection }: Pick<Subject, 'inspection'>): Message {
   return reaching(inTermsOfFlags(message), viaStatefulSets(inspection.given));
+}
+
+function describeUncompared(pod: string, streams: readonly string[]): readonly string[] {
+  if (streams.length === 0) return [];
+  return [
+    `Not verified: that the other pods have every message of ${someOf(streams)}. Traffic or consumers keep those ` +
+      `copies from being compared, so ${pod} may have messages that the others lost. To compare them, pause their clients.`,
+  ];
 }
 
 function warnings({ pod, isStranded }: Subject): readonly string[] {

@@ -11,10 +11,12 @@ import type { Member } from '../../../membership/model/evidence.ts';
 import { podOfMember } from '../../../membership/model/identity.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import { ordinalIn } from '../../../membership/views/responses.ts';
+import { reportedDirectory } from '../../../membership/views/volumes.ts';
 import { parseTime } from '../../../ports/wall-time.ts';
 import { managesAny, raftClustersNear } from '../../discover/raft-clusters.ts';
 import type { Workload } from '../../discover/workloads.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
+import { withRecordedDifferences } from '../../inspect/lasting-copies.ts';
 import { readPlacement } from '../../inspect/placement.ts';
 import { CommandError } from '../../io/outcome.ts';
 import { at, Forbidden, listAt, textAt } from '../../kube/api.ts';
@@ -74,10 +76,11 @@ export async function readSubject(
   const pod = snapshot.pods.get(name);
   if (!pod || !hasPod(name, inspection)) throw missingPod(name, workload);
   const stopped = pod.terminating && record?.podUid === pod.uid ? record : undefined;
+  const dataDirectory = reportedDirectory(pod.uid, context.facts);
   const [object, volumes, isNodeDown, raftCluster, operator, replicaPlacement] = await Promise.all([
     findPod(api, namespace, name),
     // The PVC of an unscheduled pod is deleted at once, and the controller creates the new one while that pod is still held.
-    readVolumes(api, workload, pod, stopped?.pvcUids, request.volumeFits),
+    readVolumes(api, workload, { ...pod, dataDirectory }, stopped?.pvcUids, request.volumeFits),
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
     findRaftCluster(session, inspection),
     readOperator(api, snapshot),
@@ -86,10 +89,11 @@ export async function readSubject(
   if (object?.metadata.uid !== pod.uid)
     throw new KubeError('conflict', `Pod ${name} was deleted while it was read. Try again.`, { status: 409 });
   const members = context.raft.configuration.filter((member) => podOfMember(member.name, context.settings) === name);
+  const facts = { ...context.facts, replicaPlacement };
   const isStranded = isNodeDown || isOverdue(object, clock.now().wall);
   return {
     inspection,
-    cluster: assess({ ...context, facts: { ...context.facts, replicaPlacement } }),
+    cluster: assess(withRecordedDifferences({ ...context, facts }, operator?.differences)),
     workload,
     pod,
     object,

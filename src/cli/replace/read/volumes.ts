@@ -1,4 +1,4 @@
-import { dataPathsOf, mountAt } from '../../../controller/observe/data-location.ts';
+import { dataPathsOf, locateReported, mountAt } from '../../../controller/observe/data-location.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { persistentVolumeClaims, persistentVolumes, statefulSets } from '../../../kube/resource.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
@@ -51,7 +51,7 @@ const unknown = { data: [], others: [], unkept: [] };
 export async function readVolumes(
   api: Api,
   workload: Workload,
-  { name: pod, hasNeverRun }: Pod,
+  { name: pod, hasNeverRun, spec, dataDirectory }: Pod & { readonly dataDirectory?: string | undefined },
   only?: readonly string[],
   volumeFits = false,
 ): Promise<Volumes> {
@@ -59,6 +59,13 @@ export async function readVolumes(
   const { namespace } = set;
   const holders = dataVolumesOf(workload, await configuredDataDirectory(api, workload, workload.podSpec));
   if (typeof holders === 'string') return { ...unknown, problem: holders };
+  const reported = dataDirectory === undefined ? undefined : locateReported(workload.type, dataDirectory, spec)(spec);
+  // A stopped pod reports nothing, so the later steps can only follow the template.
+  if (reported?.some((path) => !holders.includes(mountAt(path).volume ?? '')))
+    return {
+      ...unknown,
+      problem: `Pod ${pod} keeps its data in ${dataDirectory}, which is not on volume ${holders.join(' or ')}. That data would not be kept as a backup.`,
+    };
   const claims = holders.filter((name) => set.claims.includes(name));
   const templates = listAt(await api.find(statefulSets, set), 'spec', 'volumeClaimTemplates');
   const templateOf = (claim: string) => templates.find((each) => textAt(each, 'metadata', 'name') === claim);

@@ -96,8 +96,10 @@ export const dataAdvice: AdviceTable<DataSymptom> = {
         : ({ kind: 'ListMovesForScaleDown', ...names, replicas } as const);
     return text`${step(list, { lead: 'For all the commands, run', isSequel: true })}`;
   },
-  CopiesDiffer: ({ pods }) =>
-    text`${step({ kind: 'RepairCopies', pods: [...pods] }, { lead: `Repair the copy on ${someOf(pods)} first (${copiesRunbook})` })}`,
+  CopiesDiffer: ({ pods }, { context: { settings } }) =>
+    pods.length === 0
+      ? text`${step({ kind: 'CompareData', namespace: settings.namespace }, { lead: `Find out which copy is right first (${copiesRunbook})` })}`
+      : text`${step({ kind: 'RepairCopies', pods: [...pods] }, { lead: `Repair the copy on ${someOf(pods)} first (${copiesRunbook})` })}`,
   GroupsOnlyInMemory: (_, cluster) => inWords('ConfigureStore', cluster, 'Raise their replicas to 3 first'),
   ConsumersOnlyInMemory: ({ haveSingleGroups }, cluster) => {
     const groups = haveSingleGroups ? `, and those of their ${nounOf(cluster.context)}s,` : '';

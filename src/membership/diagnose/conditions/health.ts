@@ -1,6 +1,6 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { ranked } from '../../../api/advice/ranking.ts';
-import { sentences, text } from '../../../api/advice/text.ts';
+import { evidence, sentences, text } from '../../../api/advice/text.ts';
 import { describeCertificate } from '../../../api/advice/certificates.ts';
 import { dueCertificates } from '../../../api/certificates.ts';
 import type { Reason } from '../../../api/reasons.ts';
@@ -10,6 +10,7 @@ import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
 import { viewLabel } from '../../model/identity.ts';
+import { lastingFailureIn } from '../../state/copy-history.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { startingReason } from '../../views/cold-start.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
@@ -36,6 +37,7 @@ export function readiness(results: Results, parts: Parts): Reported {
   const finding = withCertificates(summary(results, parts), results);
   const notes = [
     finding.reason === 'StoreAlarm' ? undefined : replicaProblems(results),
+    uncomparedCopies(results),
     describeDeletingPvcs(results.context.facts),
     untestedVersions(results),
     unsupportedRemovals(results, finding),
@@ -64,6 +66,13 @@ function replicaProblems({ context, assessments }: Results): string | undefined 
   return describeReplicaProblems(
     assessments.map(({ target: { id, name } }) => ({ id, name, replicaProblem: lastingProblemOf(id, context) })),
   );
+}
+
+/** Without a comparison, a copy that has lost messages goes unnoticed. */
+export function uncomparedCopies({ context }: Results): Message | undefined {
+  const cause = lastingFailureIn(context.memory);
+  if (cause === undefined || !context.state.leader) return undefined;
+  return text`The operator cannot compare the copies of the streams: ${evidence('the store', cause)}.`;
 }
 
 /** While a static token nears its maximum TTL. */

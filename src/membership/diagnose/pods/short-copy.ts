@@ -28,13 +28,11 @@ export function shortCopyAdvice(
     ),
   );
   const names = own.map(({ group, messages }) =>
-    withCounts ? `${group} (${messages.get(id)} of ${Math.max(...messages.values())})` : group,
+    withCounts && messages ? `${group} (${messages.get(id)} of ${Math.max(...messages.values())})` : group,
   );
   const state = text`${diagnosed('MessagesMissing', [pod])}Pod ${pod} lacks messages that ${fuller} kept, in ${evidence('the store', someOf(names))}. Clients miss them whenever it leads.`;
   const keep = `Do not restart ${fuller}.`;
-  // Two copies hardly miss the same deletion, but one may.
-  const isOutvoted = own.every(({ short, fuller: others }) => short.length === 1 && others.length > 1);
-  if (isOutvoted && !all.some((each) => each.fuller.includes(id)))
+  if (own.every(({ isDamaged }) => isDamaged) && !all.some((each) => each.fuller.includes(id)))
     return sentences(state, keep, replaceStep(pod, { purpose: 'To copy them back' }, context));
   const compare = step(
     { kind: 'CompareData', namespace: context.settings.namespace },
