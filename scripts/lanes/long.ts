@@ -50,9 +50,10 @@ const bedParts: readonly Part[] = [
   ...storeParts,
   {
     name: 'nats-search',
-    description: 'Random workloads on real NATS servers, read back after scaling, failures and restarts',
+    description:
+      'Random workloads on real NATS servers, read back after scaling, failures, restarts and planted damage',
     isNightlyOnly: true,
-    steps: [natsSearch('2.15', laneSeeds.long)],
+    steps: [natsSearch('2.15', laneSeeds.long), natsSearch('2.10', laneSeeds.oldest)],
   },
   {
     name: 'twins',

@@ -1,7 +1,7 @@
 /**
  * A seeded search on real NATS servers, for anything that the operator or the plugin could lose. `SEEDS=5` replays one seed
  * and `SEEDS=1-8,12` runs several. `NATS=2.12` selects a version, and `SHOW=1` prints every stream that was drawn.
- * Seeds above 100000 restart servers that have no PVC.
+ * Seeds above 100000 restart servers that have no PVC, and those above 200000 plant damage.
  */
 import { afterAll, beforeAll, test } from '@jest/globals';
 
@@ -12,6 +12,8 @@ import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
 import { Scene } from './harness/scene.ts';
 import { selectedVersion } from './harness/store-versions.ts';
 import { Suite } from './harness/suite.ts';
+import { describeDamage, drawDamage, lastSeedWithoutDamage } from './nats-search/damage/kinds.ts';
+import { runDamage } from './nats-search/damage/run-damage.ts';
 import { describeSetting, describeStream, drawPlan } from './nats-search/plan.ts';
 import { runSeed } from './nats-search/run-seed.ts';
 import { laneSeeds, seedsIn, Tally } from './nats-search/tally.ts';
@@ -37,14 +39,19 @@ afterAll(async () => {
 
 for (const seed of seedsIn(process.env['SEEDS'] || laneSeeds.extended)) {
   const title = `NATS ${version}, seed ${seed}`;
-  const plan = drawPlan(seed, version);
   const run = async (scene: Scene) => {
     const startedAt = performance.now();
     const log = (line: string) =>
       void process.stderr.write(`${title}, ${Math.round((performance.now() - startedAt) / 1000)}s: ${line}\n`);
+    if (seed > lastSeedWithoutDamage) {
+      const damage = drawDamage(seed, version);
+      log(describeDamage(damage));
+      return runDamage(scene, damage, log);
+    }
+    const plan = drawPlan(seed, version);
     log(describeSetting(plan));
     if (process.env['SHOW']) plan.streams.map(describeStream).forEach(log);
-    await runSeed(scene, plan, plugin, tally.observer(log));
+    return runSeed(scene, plan, plugin, tally.observer(log));
   };
   const scenario = { title, store: 'nats', version, run, skipsSnapshots: true } as const;
   test.concurrent(title, async () => limiter.take(() => Scene.run(suite, `seed-${seed}`, scenario)), timeout);

@@ -4,7 +4,7 @@ import type { ReportData } from '../../../src/cli/report/data.ts';
 import type { Run } from './operations.ts';
 
 /** The words of the holds, which need no lasting difference. */
-const holds = /has messages that .* lacks|lacks messages that/;
+const holds = /has messages that .* lacks?\b|lacks messages that/;
 
 /** In every status so far. */
 export function alarmsInStatus({ raft }: Run): readonly string[] {

@@ -3,8 +3,12 @@ import type { StreamConfig } from './draw-streams.ts';
 import type { ReadBack } from './read-back.ts';
 import type { Observer } from './run-seed.ts';
 
-/** The seeds of the extended lane and of the long lane. */
-export const laneSeeds = { extended: '20', long: '1-40,100001-100006' } as const;
+/** The seeds of the extended lane and of the long lane, which also runs the oldest version. */
+export const laneSeeds = {
+  extended: '20',
+  long: '1-40,100001-100006,200001-200011',
+  oldest: '1-2,200001-200010',
+} as const;
 
 /** Parses a list such as `1-8,12`. */
 export function seedsIn(list: string): readonly number[] {
