@@ -168,7 +168,8 @@ const texts = {
     meaning: 'The pods respond, but are not part of a Raft cluster.',
     remedy:
       'Vault and OpenBao: use Raft storage, initialize the first pod, and join the others to it. Arc: check the ' +
-      'clustering settings and the licence. NATS: enable JetStream and clustering.',
+      'clustering settings and the licence. NATS: the operator needs clustered JetStream, but a server deletes its ' +
+      'unclustered streams when it is restarted with clustering.',
   },
   StoreAlarm: {
     meaning:
