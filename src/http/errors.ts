@@ -92,17 +92,16 @@ function tlsProblemOf(code: string): Diagnosis | undefined {
 }
 
 const descriptions: Readonly<Record<HttpErrorCode | Diagnosis, string>> = {
-  unresolved: 'host name not found. Check the name and DNS',
-  refused: 'cannot connect. Check the address and port, and that the process is running',
-  timeout: 'request timed out. Check that the process responds and can be reached',
+  unresolved: 'host name not found',
+  refused: 'cannot connect',
+  timeout: 'request timed out',
   reset: 'connection closed before the response was complete',
   tooLarge: 'the response exceeds the size limit',
-  overBudget:
-    'too many large responses are arriving at once. If this lasts, raise the memory limit, which sets their limit',
-  protocol: 'not a valid HTTP/1.1 exchange. Check the scheme and port',
+  overBudget: 'too many large responses are arriving at once for the memory limit',
+  protocol: 'not a valid HTTP/1.1 exchange',
   aborted: 'request cancelled',
   closed: 'client shut down',
-  tls: 'TLS failed. Check the scheme, CA, server name and client certificate',
+  tls: 'TLS failed',
   notTls: 'TLS failed: the server does not use TLS on this port',
   unknownCa: 'TLS failed: the server certificate is signed by an unknown CA',
   wrongServerName: 'TLS failed: the server certificate is issued for another name',

@@ -129,7 +129,7 @@ class Connection implements MessagingConnection {
   #timeOut(): void {
     if (this.#socket.awaitsGreeting) this.#socket.fail('timeout', 'the server sent no greeting', 'mayRequireTls');
     else if (this.#client) this.#socket.fail('timeout', 'the request timed out');
-    else this.#socket.fail('timeout', 'connecting timed out. Check that the client port can be reached');
+    else this.#socket.fail('timeout', 'connecting to the client port timed out');
   }
 
   /** The library's messages quote the server, so none is passed on. */

@@ -127,7 +127,7 @@ export type TlsProblem =
   | 'clientCertificateUnreadable';
 
 /**
- * The only error that an `HttpClient` throws. Its message names the origin and what to check, never a header or body.
+ * The only error that an `HttpClient` throws. Its message names the origin and what happened, never a header or body.
  */
 export class HttpError extends Error {
   override readonly name = 'HttpError';

@@ -64,7 +64,7 @@ export class BrokenStore {
     const [{ adminPort }, { wall }] = [this.world.settings(), this.world.context().now];
     const { ownerUid: _, ...facts } = withFailing(projectPod(this.#object(pod)), adminPort, wall);
     this.world.pod(pod, { ...facts, revision: 'old' });
-    this.fail(pod, 'unreachable', 'cannot connect. Check the address and port, and that the process is running');
+    this.fail(pod, 'unreachable', 'cannot connect');
   }
 
   fail(pod: string, failure: ReadFailure, message: string): void {

@@ -1,7 +1,8 @@
 import type { StoreType } from '../../api/stores.ts';
 import { natsConfigFile } from '../../controller/observe/servers.ts';
+import type { Observed } from '../../membership/model/driver-fact.ts';
 import { readOnlySubjects } from '../../stores/drivers.ts';
-import { describeFailure } from '../../stores/nats/client.ts';
+import { observeFailure } from '../../stores/nats/client.ts';
 import type { Container } from '../../controller/observe/container.ts';
 import { portIn } from './hints.ts';
 import type { Hints } from './hints.ts';
@@ -21,7 +22,7 @@ interface Profile {
   /** For a store with a client port. The plugin publishes to no other subjects. */
   readonly messaging?: {
     readonly readOnlySubjects: readonly string[];
-    readonly describeFailure: (error: unknown) => string;
+    readonly observeFailure: (error: unknown) => Observed;
   };
   /** For a store that can run without Raft: what that is called, and how to enable it in the chart. */
   readonly withoutRaft?: { readonly summary?: string; readonly advice: string };
@@ -125,10 +126,10 @@ export const profiles: Readonly<Record<StoreType, Profile>> = {
   Nats: {
     hints: natsHints,
     configFile: natsConfigFile,
-    messaging: { readOnlySubjects, describeFailure },
+    messaging: { readOnlySubjects, observeFailure },
     withoutRaft: {
       summary: 'Does not run clustered JetStream.',
-      advice: 'The operator needs both JetStream and clustering.',
+      advice: 'The operator manages only servers that have both JetStream and clustering.',
     },
   },
 };

@@ -1,9 +1,9 @@
+import { describeObserved } from '../../membership/diagnose/advice/driver-facts.ts';
 import { MessagingError } from '../../ports/messaging.ts';
 import type { MessagingUser } from '../../ports/messaging.ts';
 import type { AdminNode } from '../../stores/common/driver.ts';
 import { profiles } from '../discover/stores.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { wordsOf } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import type { Inspection } from './inspect.ts';
 import { withNodes } from './observe.ts';
@@ -15,10 +15,12 @@ import { Tunnels } from './tunnels.ts';
  */
 export async function clientPortProblems(session: Session, inspection: Inspection): Promise<readonly string[]> {
   const { access, discovered, snapshot, context } = inspection;
-  const { describeFailure = wordsOf } = profiles[discovered.group[0].type].messaging ?? {};
+  const { messaging } = profiles[discovered.group[0].type];
   const responding = context.raft.views.flatMap(({ pod }) => snapshot.pods.get(pod) ?? []);
   const pod = responding.find(({ ready }) => ready) ?? responding[0];
-  if (!discovered.clientPort || !pod) return [];
+  if (!messaging || !discovered.clientPort || !pod) return [];
+  const describeFailure = (error: unknown) =>
+    describeObserved(messaging.observeFailure(error), context.settings.namespace);
 
   const logIn = async (node: AdminNode, user: MessagingUser | undefined): Promise<readonly string[]> => {
     try {

@@ -141,7 +141,6 @@ const flagsByField: Readonly<Record<string, string>> = {
 export function inTermsOfFlags(message: string): string;
 export function inTermsOfFlags(message: Message): Message;
 export function inTermsOfFlags(message: Message): Message {
-  // A driver's error has our remedy after the store's words, so quotations change too.
   return mapWords(message, withFlags);
 }
 

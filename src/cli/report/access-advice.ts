@@ -44,9 +44,8 @@ function credentialAdvice(inspection: Inspection, results: readonly ReadResult[]
   const { namespace } = set;
   const { certificate, token, password } = credentials;
   const given = withEverySet(inspection);
-  // etcd has no error code for this.
   const hasCommonName = results.some(
-    (result) => result.kind === 'failed' && result.message.includes('CommonName of client'),
+    (result) => result.kind === 'failed' && result.fact?.kind === 'CommonNameRejected',
   );
   if (certificate && hasCommonName) {
     const store = storeWords({ ...given, flags: { ...given.flags, clientCertSecret: undefined } });

@@ -5,6 +5,7 @@ import { step } from '../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
+import { withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
 import { diagnose } from '../../membership/diagnose/diagnose.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { dataLossAdvice } from '../../membership/diagnose/pods/quorum.ts';
@@ -127,7 +128,9 @@ function outOfScopeReport({
   const foreign = results.find((result) => result.kind === 'failed' && result.hasForeignVoters);
   const first = foreign ?? results[0];
   if (first === undefined || first.kind === 'view') return undefined;
-  const message = text`${evidence('the pod', inTermsOfFlags(first.message))}.`;
+  const message = inTermsOfFlags(
+    withAdvice(text`${evidence('the pod', first.message)}.`, first.fact, context.settings.namespace),
+  );
   const { summary = 'Does not use Raft storage.' } = profiles[group[0].type].withoutRaft ?? {};
   if (results.every((result) => result.kind === 'notClustered' && result.usesRaft === false)) {
     const findings = [found('Pod', 'NotClustered', message)];
@@ -196,7 +199,8 @@ function lossFindings(context: Context): readonly Finding[] {
   const { facts, settings, raft } = context;
   const { comparison } = facts;
   if (comparison?.kind === 'failed') {
-    const message = text`The data of the members was not compared: ${evidence('the store', comparison.cause)}.`;
+    const state = text`The data of the members was not compared: ${evidence('the store', comparison.cause)}.`;
+    const message = withAdvice(state, comparison.fact, settings.namespace);
     return [orNoStep(found('QuorumUnknown', 'DataNotCompared', message), 'The plugin compares it at each query.')];
   }
   const loss = isSilent(context) ? dataLossAdvice(facts, settings, raft) : undefined;

@@ -3,6 +3,7 @@ import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
 import { upgradeAdvice } from '../../membership/diagnose/advice/data.ts';
+import { withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
 import { cannotRemoveIn } from '../../membership/views/replicas.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 
@@ -14,7 +15,7 @@ export function automaticAdvice({ discovered, context }: Inspection, raftCluster
   if (!clientPort || views.some(({ unsupported }) => unsupported !== undefined)) return [];
   const noCredentials = 'Observe mode and the guards need no credentials.';
   const cannotRemove = cannotRemoveIn(context.raft);
-  if (cannotRemove !== undefined) return [`${noCredentials} ${cannotRemove}`];
+  if (cannotRemove) return [withAdvice(`${noCredentials} ${cannotRemove.message}`, cannotRemove.fact, set.namespace)];
   const { name } = context.settings.store;
   const old = views.find(({ replicas }) => replicas?.canEvacuate === false);
   const limit = old

@@ -6,7 +6,8 @@ import { evidence, sentences, text } from '../../api/advice/text.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { stores } from '../../api/stores.ts';
 import { counted, someOf } from '../../api/text.ts';
-import type { ReplicaPlacement } from '../../membership/model/evidence.ts';
+import { withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
+import type { ReplicaPlacement, UnknownPlacement } from '../../membership/model/evidence.ts';
 import { quorumOf } from '../../membership/views/quorum.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { readPlacement } from '../inspect/placement.ts';
@@ -28,23 +29,21 @@ export async function withOfflineStreams(session: Session, inspection: Inspectio
   const down = report.members.filter(({ state, pod = '' }) => state === 'not live' && failures.has(pod));
   if (down.length === 0 || !context.state.leader) return report;
   const placement = context.facts.replicaPlacement ?? (await readPlacement(session, inspection, { withHidden: true }));
-  const findings = placement ? offlineFindings(placement, down, report.members) : [];
+  const findings = placement ? offlineFindings(placement, down, report) : [];
   return findings.length > 0 ? { ...report, findings: ranked([...report.findings, ...findings]) } : report;
 }
 
 function offlineFindings(
   placement: ReplicaPlacement,
   down: readonly MemberReport[],
-  members: readonly MemberReport[],
+  { members, namespace }: Report,
 ): readonly Finding[] {
   const pods = down.map(({ pod = '' }) => pod);
-  const unnamed = (cause: string) =>
-    found(
-      'Remark',
-      'StreamsOffline',
-      text`Cannot name all streams that are offline without ${someOf(pods)}: ${evidence('the store', inTermsOfFlags(cause))}.`,
-    );
-  if (placement.kind === 'unknown') return [unnamed(placement.cause)];
+  const unnamed = ({ cause, fact }: UnknownPlacement) => {
+    const state = text`Cannot name all streams that are offline without ${someOf(pods)}: ${evidence('the store', cause)}.`;
+    return found('Remark', 'StreamsOffline', inTermsOfFlags(withAdvice(state, fact, namespace)));
+  };
+  if (placement.kind === 'unknown') return [unnamed(placement)];
   const stopped = new Set([...down, ...members.filter(({ state }) => state === 'dead')].map(({ id }) => id));
   const leaderless = placement.groups
     .filter((group) => group.members.filter((id) => !stopped.has(id)).length < quorumOf(group.members.length))
@@ -60,7 +59,7 @@ function offlineFindings(
   const state = text`${counted(names.length, 'stream')} offline without ${someOf(pods)}: ${shown}${more}.`;
   return [
     ...(names.length > 0 ? [found('Data', 'StreamsOffline', state, ...pods)] : []),
-    ...(hidden.kind === 'unknown' ? [unnamed(hidden.cause)] : []),
+    ...(hidden.kind === 'unknown' ? [unnamed(hidden)] : []),
   ];
 }
 

@@ -3,6 +3,7 @@ import type { Finding } from '../../api/advice/finding.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
+import { withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
 import { memberAdvice } from '../../membership/diagnose/pods/member.ts';
 import { sidecarAdvice } from '../../membership/diagnose/pods/not-running.ts';
 import { waitingScriptAdvice } from '../../membership/diagnose/pods/start-script.ts';
@@ -35,7 +36,10 @@ export function podCauses(inspection: Inspection, known: Known): readonly Report
     // The source names no pod, so that pods with the same error share a line.
     const error = text`${evidence('the pod', result.message)}${/[.?!]$/.test(result.message) ? '' : '.'}`;
     const cause = result.kind === 'failed' && result.failure === 'leaderless' ? 'NoLeader' : 'PodUnread';
-    causes.set(pod, found('Pod', cause, unreached.get(pod) ?? error, pod));
+    causes.set(
+      pod,
+      found('Pod', cause, unreached.get(pod) ?? withAdvice(error, result.fact, context.settings.namespace), pod),
+    );
   }
   for (const member of raft.configuration) {
     const { name, pod, state } = members.find(({ id }) => id === member.id) ?? {};

@@ -10,6 +10,7 @@ import { describeUnavailable, mayBeUnavailable } from '../../api/replica-problem
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
+import { adviceOnFact, withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
 import { firstFailure } from '../../membership/model/check.ts';
 import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
@@ -76,14 +77,18 @@ export function replicaFindings(inspection: Inspection, members: readonly Member
 
 /** One message for each remedy and login. The commands of another member depend on where these streams land. */
 function commandList(target: Target, context: Context): readonly Message[] {
-  const batches = Map.groupBy(manualSteps(target, context), ({ remedy, user }) => JSON.stringify([remedy, user]));
+  const batches = Map.groupBy(manualSteps(target, context), ({ fact, user }) => JSON.stringify([fact, user]));
   const purpose = `To empty ${labelOf(target)}:`;
   return [...batches.values()].map((batch) =>
     sentences(
-      ...batch.map(({ command, remedy, user }, index) => {
+      ...batch.map(({ command, fact, user }, index) => {
         if (index > 0) return step(command, { lead: '', tail: '' });
-        if (remedy === undefined) return step(command, { lead: `${purpose} As ${user}, run`, tail: '' });
-        return sentences(purpose, remedy, step(command, { lead: `As ${user}, run`, tail: '' }));
+        if (!fact) return step(command, { lead: `${purpose} As ${user}, run`, tail: '' });
+        return sentences(
+          purpose,
+          adviceOnFact(fact, context.settings.namespace),
+          step(command, { lead: `As ${user}, run`, tail: '' }),
+        );
       }),
     ),
   );
@@ -143,7 +148,9 @@ const checksBesideRoom = evacuationChecks.filter(([name]) => name !== 'receiverA
 function obstaclesTo({ stopped }: ScaleDown, context: Context): readonly Message[] | undefined {
   const unsupported = unsupportedIn(context.raft);
   const [refusal, ...commands] = unsupported === undefined ? firstRefusal(inStopOrder(stopped, context), context) : [];
-  const causes = [unsupported, refusal, cannotRemoveIn(context.raft)].filter((each) => each !== undefined);
+  const old = cannotRemoveIn(context.raft);
+  const upgrade = old && withAdvice(old.message, old.fact, context.settings.namespace);
+  const causes = [unsupported, refusal, upgrade].filter((each) => each !== undefined);
   return causes.length === 0 ? undefined : [text`That is blocked now. ${sentences(...causes)}`, ...commands];
 }
 

@@ -2,6 +2,7 @@ import { parseDuration } from '../../api/duration.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { defaultRestPort } from '../../api/spec-admin.ts';
 import type { Store } from '../../api/stores.ts';
+import type { Observed } from '../../membership/model/driver-fact.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import { operatorShortOfCpu } from '../../membership/views/short-of-cpu.ts';
@@ -84,7 +85,7 @@ export class AdminAccess {
   readonly #connectMessaging: ConnectMessaging | undefined;
   /** Describes the missing Secret or key that prevents all queries, if any. */
   readonly missing: string | undefined;
-  #probeFailure: string | undefined;
+  #probeFailure: Observed | undefined;
   #permission: { readonly podUid: string; readonly kind: Facts['mayRemove']; readonly at: number } | undefined;
 
   constructor({
@@ -143,7 +144,7 @@ export class AdminAccess {
   }
 
   /** Why the last probe was inconclusive. */
-  get probeFailure(): string | undefined {
+  get probeFailure(): Observed | undefined {
     return this.#probeFailure;
   }
 
@@ -165,7 +166,7 @@ export class AdminAccess {
     return known.kind === 'forbidden';
   }
 
-  recordPermission(podUid: string, kind: Facts['mayRemove'], failure?: string): void {
+  recordPermission(podUid: string, kind: Facts['mayRemove'], failure?: Observed): void {
     this.#probeFailure = failure;
     this.#permission = { podUid, kind, at: this.#clock.now().monotonic };
     if (kind === 'forbidden') this.#login?.reject();

@@ -6,7 +6,7 @@ import type { Certificate } from '../../ports/certificates.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Handshake } from '../../ports/http.ts';
 import type { ReportedCertificate } from '../../stores/common/driver.ts';
-import { failed, tlsAdvice } from '../../stores/common/errors.ts';
+import { failed } from '../../stores/common/errors.ts';
 import { dependenciesOf, mostUrgent, overdueAt, statusOf } from './certificate-dates.ts';
 import type { Dependency } from './certificate-dates.ts';
 import type { Credentials } from './credentials.ts';
@@ -16,9 +16,6 @@ import type { Credentials } from './credentials.ts';
  * certificate, so a review rereads the Secrets and reconnects to one pod.
  */
 export const reviewInterval = 300_000;
-
-const rotationAdvice =
-  'If the CA was just replaced, restore the previous Secret, and see docs/guides/tls-and-auth.md#rotate-a-ca-without-an-outage';
 
 export interface WatchedPod {
   readonly name: string;
@@ -147,7 +144,7 @@ export class CertificateWatch {
     if (this.#isIdle) return read;
     const state = this.#stateOf(pod);
     const problem = read.kind === 'view' || isTlsFailure(read) ? this.#problemOf(state, read) : undefined;
-    const result = this.#withRotationAdvice(problem ?? read);
+    const result = this.#withOwnCa(problem ?? read);
     const last = result.kind === 'view' ? 'view' : isTlsFailure(result) ? 'tls' : 'other';
     // The other pods may have the same problem behind their open connections.
     if (last === 'tls' && state.last !== 'tls') this.recheckAll();
@@ -170,14 +167,17 @@ export class CertificateWatch {
     if (read.kind !== 'view' || this.#ca?.pem === undefined) return undefined;
     const [port] = pod.ports.entries().find(([, { handshake }]) => handshake.rejection === 'unknownCa') ?? [];
     if (port === undefined) return undefined;
-    const message = `TLS failed on port ${port}: the server certificate is signed by an unknown CA. ${tlsAdvice.unknownCa}`;
-    return { ...failed('tls', message), isDistrust: true };
+    const message = `TLS failed on port ${port}: the server certificate is signed by an unknown CA`;
+    return failed('tls', message, { kind: 'CaUnknown' });
   }
 
-  /** With a CA in the spec, a lack of trust more often comes from a Secret that changed under running pods. */
-  #withRotationAdvice(result: ReadResult): ReadResult {
+  /** The advice on a lack of trust depends on whether the spec names a CA, which no driver knows. */
+  #withOwnCa(result: ReadResult): ReadResult {
     if (result.kind !== 'failed' || this.#ca?.pem === undefined) return result;
-    return result.isDistrust ? { ...result, message: `${result.message}. ${rotationAdvice}` } : result;
+    const kind = result.fact?.kind;
+    return kind === 'CaUnknown' || kind === 'ClientCertificateRejected'
+      ? { ...result, fact: { kind, hasCa: true } }
+      : result;
   }
 
   #ownCertificates(): readonly Dependency[] {

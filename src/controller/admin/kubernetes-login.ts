@@ -1,5 +1,6 @@
 import { render } from '../../api/advice/message.ts';
 import type { KubernetesAuth } from '../../api/spec-admin.ts';
+import { describeObserved } from '../../membership/diagnose/advice/driver-facts.ts';
 import { adviceOnLogin } from '../../membership/diagnose/advice/login.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
 import { longestLoginPause } from '../../membership/model/settings.ts';
@@ -119,7 +120,7 @@ export class KubernetesLogin {
   #explain(readings: readonly Reading[]): readonly Reading[] {
     const [isSymptom, cause] = isAccepted(readings) ? [isUnauthorized, notReplicated] : [isRefused, this.#failure];
     return readings.map((reading) =>
-      cause && isSymptom(reading) ? { ...reading, result: { ...reading.result, ...cause } } : reading,
+      cause && isSymptom(reading) ? { ...reading, result: { ...reading.result, fact: undefined, ...cause } } : reading,
     );
   }
 
@@ -152,10 +153,11 @@ export class KubernetesLogin {
   }
 
   /** The status reports a failed login only once the old token is rejected, which may be minutes later. */
-  #warnAbout({ message, login }: Failure): void {
+  #warnAbout(failure: Failure): void {
+    const { message, login } = failure;
     if (!this.#token || this.#isRejected || message === this.#failure?.message) return;
     const { log, namespace, raftCluster } = this.#options;
-    const cause = login ? `${message}. ${render(adviceOnLogin(login))}` : message;
+    const cause = login ? `${message}. ${render(adviceOnLogin(login))}` : describeObserved(failure, namespace);
     log.warn({ raftCluster: `${namespace}/${raftCluster}` }, `Cannot replace the expiring store token: ${cause}`);
   }
 

@@ -170,7 +170,7 @@ export class StorePoller {
     access.recordPermission(
       leader.uid,
       kind === 'unauthorized' ? 'unknown' : kind,
-      kind === 'unknown' ? result.message : undefined,
+      kind === 'unknown' ? result : undefined,
     );
   }
 

@@ -12,7 +12,7 @@ import type { Context } from '../state/context.ts';
 import { leavingPod } from '../state/planned-removal.ts';
 import { isInOwnConfiguration } from '../views/leadership.ts';
 import { failureOf, whyNotRunning } from '../views/not-running.ts';
-import { asSentence, quotation } from '../views/quotation.ts';
+import { asSentence, quotation, withFact } from '../views/quotation.ts';
 import { selfReportOf } from '../views/self-report.ts';
 import { isStarting } from './non-members.ts';
 import { rejoiningOf } from './rejoining.ts';
@@ -105,10 +105,14 @@ const leaving: Found = {
 function whyAbsent(name: string, reading: Reading | undefined): Found {
   if (!reading) return { why: 'NotAsked', message: 'The pod has not been queried yet.' };
   const { pod, result } = reading;
-  if (result.kind === 'notClustered') return { why: 'NotClustered', message: quotation(pod, result.message) };
+  if (result.kind === 'notClustered')
+    return { why: 'NotClustered', message: withFact(quotation(pod, result.message), result.fact) };
   if (result.kind === 'failed') {
     const isRefused = result.failure === 'unauthorized' || result.failure === 'forbidden';
-    return { why: isRefused ? 'Unauthorized' : 'Unreachable', message: quotation(pod, result.message) };
+    return {
+      why: isRefused ? 'Unauthorized' : 'Unreachable',
+      message: withFact(quotation(pod, result.message), result.fact),
+    };
   }
   return result.view.name === name
     ? { why: 'Joining', message: 'The pod has clustering enabled, but the leader does not list it as a member.' }

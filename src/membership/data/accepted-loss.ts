@@ -1,4 +1,4 @@
-import { sentences } from '../../api/advice/text.ts';
+import { fromParts, partsOf, sentences } from '../../api/advice/text.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation, SymptomPart } from '../model/explanation.ts';
 import { hashDigits, shortHash } from '../model/short-hash.ts';
@@ -32,6 +32,12 @@ export function isAccepted(departure: string | undefined, { settings }: Pick<Con
 }
 
 /** What a member holds, and then why it stays. */
-export function heldBy(risk: string, ...rest: readonly (Explanation | SymptomPart | false | undefined)[]): Explanation {
-  return sentences(symptom({ kind: 'ReplicasHeld', risk }), ...rest);
+export function heldBy(
+  risk: Explanation,
+  ...rest: readonly (Explanation | SymptomPart | false | undefined)[]
+): Explanation {
+  const parts = partsOf(risk).map((part) =>
+    typeof part === 'string' ? symptom({ kind: 'ReplicasHeld', risk: part }) : part,
+  );
+  return sentences(fromParts(parts), ...rest);
 }

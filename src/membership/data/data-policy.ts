@@ -23,14 +23,14 @@ export interface DataPolicy {
   /** What a restart of the pod would lose, even beside a quorum. With `isVolatile` it returns with an empty data directory. */
   readonly stopRisks: (pod: PodFacts, isVolatile: boolean, inputs: DataInputs) => readonly StopRisk[];
   /** What scaling the member's pod away would lose or make unreachable. Includes `removalRisk`. */
-  readonly scaleDownRisk: (target: Target, inputs: DataInputs) => string | undefined;
+  readonly scaleDownRisk: (target: Target, inputs: DataInputs) => Explanation | undefined;
   /** Whether advice may suggest replacing a pod's volume. */
   readonly allowsReplacement: boolean;
 
   // What a removal risks.
 
   /** What removing the member would lose. Undefined if the removal is verified to be safe. */
-  readonly removalRisk: (target: Target, inputs: DataInputs) => string | undefined;
+  readonly removalRisk: (target: Target, inputs: DataInputs) => Explanation | undefined;
   /** A risk that blocks nothing, but that a user should know before the removal. */
   readonly removalWarning: (target: Target, inputs: DataInputs) => Explanation | undefined;
   /** Refuses a removal that has a risk, unless a user accepted it. `pace` says why no action could start now. */

@@ -2,6 +2,7 @@ import { sentences } from '../../api/advice/text.ts';
 import { counted, labelOf, someOf } from '../../api/text.ts';
 import { firstFailure, refuse } from '../model/check.ts';
 import type { CheckTable, Refusal } from '../model/check.ts';
+import type { ImmovableFact } from '../model/driver-fact.ts';
 import type { ReplicaGroup } from '../model/evidence.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
@@ -76,7 +77,7 @@ function firstMove(target: Target, context: DataInputs): Explanation {
 
 /** One command that a user can run now. */
 export interface ManualStep extends UserCommand {
-  readonly remedy: string | undefined;
+  readonly fact: ImmovableFact | undefined;
 }
 
 /** Every command of which the member's refusal gives the first. They can be run together. */
@@ -89,7 +90,7 @@ export function manualSteps(target: Target, context: DataInputs): readonly Manua
   const immovable = firstImmovable(groups);
   return (isOld && immovable.length === 0 ? groups : immovable).flatMap((group) => {
     const command = commandFor(group, target.id);
-    return command ? [{ ...command, remedy: group.immovable?.remedy }] : [];
+    return command ? [{ ...command, fact: group.immovable?.fact }] : [];
   });
 }
 

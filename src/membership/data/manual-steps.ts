@@ -22,7 +22,7 @@ export function commandFor({ immovable, moveCommand }: ReplicaGroup, member: str
 
 /** For a group that only a user may move. */
 export function needsUser(group: ReplicaGroup, member: string): SymptomPart {
-  return symptom({ kind: 'GroupNeedsUser', remedy: group.immovable?.remedy, move: commandFor(group, member) });
+  return symptom({ kind: 'GroupNeedsUser', fact: group.immovable?.fact, move: commandFor(group, member) });
 }
 
 /** For a member with several such groups. Undefined if the plugin could not list them. */

@@ -5,6 +5,7 @@ import { knownMembers } from '../model/identity.ts';
 import { isDesired } from '../model/observation.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
+import { withFact } from '../views/quotation.ts';
 import { laggingVoters, notReadYet } from '../views/replicas.ts';
 import { departureId } from './accepted-loss.ts';
 import type { DataInputs, DataPolicy } from './data-policy.ts';
@@ -41,7 +42,7 @@ function refuseUnlisted(context: DataInputs): Refusal | undefined {
   const list = placement.kind === 'known' ? placement.hidden : placement;
   if (list.kind === 'known') return undefined;
   const message = `No pod is stopped until every ${nounOf(context)} can be listed: ${list.cause}.`;
-  return refuse(list.isUnauthorized === true ? 'Blocked' : 'Waiting', 'DataAtRisk', message);
+  return refuse(list.isUnauthorized === true ? 'Blocked' : 'Waiting', 'DataAtRisk', withFact(message, list.fact));
 }
 
 /** The voters that are not live, are leaving, or have not caught up in all their groups. */

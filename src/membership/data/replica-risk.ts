@@ -8,6 +8,7 @@ import { podOrdinalOf } from '../model/identity.ts';
 import type { Size } from '../model/symptoms.ts';
 import type { Context } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
+import { withFact } from '../views/quotation.ts';
 import { cannotRemoveIn, holdingsOf } from '../views/replicas.ts';
 import { departureId, heldBy, isAccepted } from './accepted-loss.ts';
 import type { DataInputs } from './data-policy.ts';
@@ -15,10 +16,11 @@ import { evacuationChecks, groupsToMove, nounOf, roomKept, versionEvacuates } fr
 import { arrivalsOn, evacuationDeadline, evacuationDueAt } from './evacuations.ts';
 
 /** Names the replica groups that removing this member puts at risk. Undefined if it is verified to be in none. */
-export function replicaRisk(target: Target, context: DataInputs): string | undefined {
+export function replicaRisk(target: Target, context: DataInputs): Explanation | undefined {
   const holdings = holdingsOf(target.id, context.facts);
   const [member, noun] = [labelOf(target), nounOf(context)];
-  if (holdings.kind === 'unknown') return `The ${noun}s of ${member} are unknown: ${holdings.cause}.`;
+  if (holdings.kind === 'unknown')
+    return withFact(`The ${noun}s of ${member} are unknown: ${holdings.cause}.`, holdings.fact);
   const { groups, hidden } = holdings;
   const risks = [
     hidden.length > 0 &&
@@ -79,7 +81,7 @@ export function replicasFirst(target: Target, context: Context, pace: () => Refu
   if (!context.settings.automatic) {
     const observing =
       'spec.removal.mode is Observe, so it is not evacuated. Do not remove it by hand until it holds none.';
-    return refuse('Blocked', 'ObserveOnly', `${risk} ${observing}`);
+    return refuse('Blocked', 'ObserveOnly', sentences(risk, observing));
   }
   const wait = pace();
   if (wait) return wait;
@@ -91,7 +93,7 @@ export function replicasFirst(target: Target, context: Context, pace: () => Refu
 /** A member that still holds replicas is refused for them first, because a user must not remove it by hand. */
 export function versionRemoves({ raft }: DataInputs): Refusal | undefined {
   const cause = cannotRemoveIn(raft);
-  return cause === undefined ? undefined : refuse('Blocked', 'StoreUnsupported', cause);
+  return cause && refuse('Blocked', 'StoreUnsupported', withFact(cause.message, cause.fact));
 }
 
 /** Restores every stopped member of the StatefulSet, because a group may need any of them. */

@@ -3,12 +3,14 @@ import { labelOf } from '../../api/text.ts';
 import { refuse } from '../model/check.ts';
 import type { DataPlacement, RemovalEffect } from '../model/evidence.ts';
 import { symptom } from '../model/explanation.ts';
+import type { Explanation } from '../model/explanation.ts';
 import { podOfMember } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
 import type { Size } from '../model/symptoms.ts';
 import { isScalingDown, mayMemberLeave } from '../state/planned-removal.ts';
 import type { Target } from '../state/target.ts';
+import { withFact } from '../views/quotation.ts';
 import { sizeToKeep } from '../views/size.ts';
 import { departureId, heldBy, isAccepted } from './accepted-loss.ts';
 import type { DataInputs, DataPolicy, SafeSize } from './data-policy.ts';
@@ -50,7 +52,7 @@ export function shardsPolicy(effectOf: EffectOf): DataPolicy {
   };
 }
 
-function removalRisk(target: Target, effectOf: EffectOf, context: DataInputs): string | undefined {
+function removalRisk(target: Target, effectOf: EffectOf, context: DataInputs): Explanation | undefined {
   const { effect, cause } = effectIn(effectOf, context);
   if (effect === 'keeps') return undefined;
   const risk = `Removing ${labelOf(target)} could destroy data: ${cause}.`;
@@ -58,9 +60,10 @@ function removalRisk(target: Target, effectOf: EffectOf, context: DataInputs): s
 }
 
 /** `risk` with its evidence. Undefined if the member is verified to hold no shard. */
-function unlessEmpty(risk: string, target: Target, inputs: DataInputs): string | undefined {
+function unlessEmpty(risk: string, target: Target, inputs: DataInputs): Explanation | undefined {
   const placement = placementIn(inputs);
-  if (placement.kind === 'unknown') return `${risk} Shard placement is unknown: ${placement.cause}.`;
+  if (placement.kind === 'unknown')
+    return withFact(`${risk} Shard placement is unknown: ${placement.cause}.`, placement.fact);
   const shards = placement.shards.get(target.id) ?? 0;
   return shards === 0 ? undefined : `${risk} ${labelOf(target)} holds ${shards} ${shards === 1 ? 'shard' : 'shards'}.`;
 }
@@ -88,7 +91,10 @@ function lastShardHolder(set: SetFacts, inputs: DataInputs): SafeSize | undefine
   const minSafeCause =
     placement.kind === 'known'
       ? sentences(`Pod ${pod} holds shards.`, symptom({ kind: 'ShardsOnPod' }))
-      : text`Pod ${pod} may hold shards. Shard placement is unknown: ${evidence('the store', placement.cause)}.`;
+      : withFact(
+          text`Pod ${pod} may hold shards. Shard placement is unknown: ${evidence('the store', placement.cause)}.`,
+          placement.fact,
+        );
   return { minSafeReplicas: size, minSafeCause };
 }
 

@@ -1,6 +1,7 @@
 /** What a store's driver reports, as plain data. Only `membership` draws conclusions from it. */
 import type { ReplicaProblem } from '../../api/replica-problems.ts';
 import type { ComparedCopies } from './copies.ts';
+import type { DriverFact, Observed } from './driver-fact.ts';
 import type { LoginSymptom } from './login-symptom.ts';
 import type { Immovable, UserCommand } from './user-command.ts';
 
@@ -84,10 +85,10 @@ export interface View extends Pick<Member, 'isAnonymous'> {
   readonly mayHoldUnpublished?: ReadonlySet<string>;
   /** The node's part in the replica groups. Present if the store's data kind is `replicas`. */
   readonly replicas?: HeldReplicas;
-  /** Why no member may be removed or evacuated with this node's version or configuration, and the remedy, as sentences. */
+  /** Why no member may be removed or evacuated with this node's version or configuration, as sentences. */
   readonly unsupported?: string;
-  /** Why this node's version allows no removal, and the remedy. Unlike `unsupported`, it matters only once one is due. */
-  readonly cannotRemove?: string;
+  /** Why this node's version allows no removal, as sentences. Unlike `unsupported`, it matters only once one is due. */
+  readonly cannotRemove?: Observed;
   /** What the driver's recheck finds while this view holds. Not evidence. */
   readonly digest?: string;
 }
@@ -156,8 +157,9 @@ export type HiddenGroups = { readonly kind: 'known'; readonly names: readonly st
 
 export interface UnknownPlacement {
   readonly kind: 'unknown';
-  /** Follows a colon, and has no final full stop. It includes the remedy if there is one. */
+  /** Follows a colon, and has no final full stop. */
   readonly cause: string;
+  readonly fact?: DriverFact;
   readonly isUnauthorized?: boolean;
 }
 
@@ -208,7 +210,7 @@ export type DataComparison =
   | { readonly kind: 'skipped' }
   | { readonly kind: 'same'; readonly members: readonly string[] }
   | { readonly kind: 'different'; readonly reference: string; readonly members: readonly string[] }
-  | { readonly kind: 'failed'; readonly cause: string; readonly isForbidden: boolean };
+  | { readonly kind: 'failed'; readonly cause: string; readonly fact?: DriverFact; readonly isForbidden: boolean };
 
 /** The sign of life that the node's other records hold for a member, in the store's own form. */
 export type MemberRecord =
@@ -244,13 +246,10 @@ export type ReadFailure =
 export type ReadResult =
   | ({ readonly kind: 'view'; readonly view: View } & Delay)
   /** The node responds that it is not part of any cluster. With `usesRaft`, it is not configured to be. */
-  | { readonly kind: 'notClustered'; readonly message: string; readonly usesRaft?: false }
-  | {
+  | (Observed & { readonly kind: 'notClustered'; readonly usesRaft?: false })
+  | (Observed & {
       readonly kind: 'failed';
       readonly failure: ReadFailure;
-      readonly message: string;
-      /** One side of the TLS handshake does not trust the other's CA. */
-      readonly isDistrust?: true;
       /** Why the operator could not log in, if that is the cause. */
       readonly login?: LoginSymptom;
       /** If the node names its cluster without credentials. Another cluster's node rejects this one's. */
@@ -261,7 +260,7 @@ export type ReadResult =
       readonly expectedVoters?: number;
       /** The node runs, and fails the requests of its clients in the same way. */
       readonly failsClients?: true;
-    };
+    });
 
 /** One request to one pod during a poll. Times are monotonic milliseconds. */
 export interface Reading {

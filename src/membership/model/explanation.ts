@@ -1,4 +1,5 @@
 import type { Detail, Evidence, Text } from '../../api/advice/text.ts';
+import type { DriverFact } from './driver-fact.ts';
 import type { LoginSymptom } from './login-symptom.ts';
 import type {
   DataSymptom,
@@ -19,7 +20,8 @@ export type Symptom =
   | LoginSymptom
   | RemovalSymptom
   | ScalingSymptom
-  | DataSymptom;
+  | DataSymptom
+  | { readonly kind: 'DriverReports'; readonly fact: DriverFact };
 
 export interface SymptomPart {
   readonly part: 'symptom';

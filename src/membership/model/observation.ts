@@ -3,6 +3,7 @@ import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreCapabilities } from '../../api/stores.ts';
 import type { BudgetFacts } from './budget.ts';
 import type { CopyFacts } from './copies.ts';
+import type { Observed } from './driver-fact.ts';
 import type { DataComparison, DataPlacement, Reading, RemovalEffect, ReplicaPlacement } from './evidence.ts';
 import type { FailingContainer } from './pod-problem.ts';
 import type { Settings } from './settings.ts';
@@ -65,7 +66,7 @@ export interface Facts {
   /** Only for the status. A pod that depends on an expired one has a failed reading. */
   readonly certificates?: RaftClusterStatus['certificates'];
   /** Why `mayRemove` could not be checked. Only for messages. */
-  readonly probeFailure?: string | undefined;
+  readonly probeFailure?: Observed | undefined;
   /** Whether the credentials may remove members, if that has been checked. */
   readonly mayRemove: 'allowed' | 'forbidden' | 'unsupported' | 'unknown';
 }
@@ -239,7 +240,7 @@ export interface StoreTraits extends Partial<StoreCapabilities> {
   readonly rejoinDelay?: number;
   /** The permission that removals need. Completes "Grant them …". */
   readonly removalRight: string;
-  /** Why it may lack an endpoint to remove members, and the remedy. The default blames an old version. */
+  /** Why it may lack an endpoint to remove members, as a sentence. The default blames an old version. */
   readonly lacksRemoval?: string;
   /** The client with which a user can change its members, if steps can name its commands. No check depends on it. */
   readonly client?: 'etcdctl';

@@ -1,3 +1,4 @@
+import type { ImmovableFact } from './driver-fact.ts';
 import type { SetFacts } from './observation.ts';
 import type { UserCommand } from './user-command.ts';
 
@@ -174,8 +175,12 @@ export type DataSymptom =
   /** Moves of single groups would spread the replicas, so that the rest fits. `move` is undefined while one is in progress. */
   | { readonly kind: 'SingleMoveFits'; readonly move: UserCommand | undefined }
   | { readonly kind: 'SingleStepsFit' }
-  /** The operator must not move a group. `remedy` is the driver's sentence on it. */
-  | { readonly kind: 'GroupNeedsUser'; readonly remedy?: string | undefined; readonly move: UserCommand | undefined }
+  /** The operator must not move a group. */
+  | {
+      readonly kind: 'GroupNeedsUser';
+      readonly fact?: ImmovableFact | undefined;
+      readonly move: UserCommand | undefined;
+    }
   /** So do other groups of that member. `replicas` would stop its pod, and is undefined if it is scaled away. */
   | { readonly kind: 'MoreGroupsNeedUser'; readonly statefulSet: string; readonly replicas: number | undefined }
   /** These pods have the short copies. */

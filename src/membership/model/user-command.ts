@@ -1,4 +1,5 @@
 import type { Command } from '../../api/advice/command.ts';
+import type { ImmovableFact } from './driver-fact.ts';
 
 /** What a user can have the store do with one replica group. */
 export interface UserCommand {
@@ -11,8 +12,7 @@ export interface UserCommand {
 export interface Immovable {
   /** Follows a colon, and has no final full stop. */
   readonly cause: string;
-  /** A sentence. Unless the group `losesData`, it advises a move by hand. */
-  readonly remedy: string;
+  readonly fact: ImmovableFact;
   /** Any new replica is known to lose data, also one that a user adds. */
   readonly losesData?: boolean;
   /** Makes a group that `losesData` movable. */

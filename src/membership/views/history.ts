@@ -15,6 +15,7 @@ import { lastKnownVoters } from './leaderless-voters.ts';
 import { problem } from './no-leader.ts';
 import type { Problem } from './no-leader.ts';
 import { omittedVoters } from './omitted-voters.ts';
+import { withFact } from './quotation.ts';
 import type { RaftState } from './raft-state.ts';
 import { ordinalIn } from './responses.ts';
 import { volumeOf } from './volumes.ts';
@@ -130,7 +131,7 @@ function notCompared(comparison: DataComparison): Problem {
   if (comparison.kind !== 'failed') return problem('ViewsDisagree', `${state} yet.`);
   return problem(
     comparison.isForbidden ? 'AdminForbidden' : 'ViewsDisagree',
-    text`${state}: ${evidence('the store', comparison.cause)}.`,
+    withFact(text`${state}: ${evidence('the store', comparison.cause)}.`, comparison.fact),
   );
 }
 

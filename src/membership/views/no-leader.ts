@@ -15,7 +15,7 @@ import { describeNotRunning, stuckPods } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { presumedVoters } from './presumed-voters.ts';
-import { asSentence, listed, quotation } from './quotation.ts';
+import { asSentence, listed, quotation, withFact } from './quotation.ts';
 import type { RaftState } from './raft-state.ts';
 import { tooFewPods } from './too-few-pods.ts';
 
@@ -190,7 +190,11 @@ function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): 
       : [
           result.kind === 'failed'
             ? { pod, kind: result.failure, words: describeFailure(pod, result) }
-            : { pod, kind: result.kind, words: text`not clustered: ${quotation(pod, result.message)}` },
+            : {
+                pod,
+                kind: result.kind,
+                words: withFact(text`not clustered: ${quotation(pod, result.message)}`, result.fact),
+              },
         ],
   );
   for (const [kind, reason] of reasons) {
@@ -205,8 +209,8 @@ function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): 
   return undefined;
 }
 
-function describeFailure(pod: string, { message, login }: Extract<ReadResult, { kind: 'failed' }>): Explanation {
-  return login ? text`${message}. ${symptom(login)}` : quotation(pod, message);
+function describeFailure(pod: string, { message, login, fact }: Extract<ReadResult, { kind: 'failed' }>): Explanation {
+  return login ? text`${message}. ${symptom(login)}` : withFact(quotation(pod, message), fact);
 }
 
 function noResponse(facts: Facts, { views, leader, misnamed: [renamed] }: RaftState): Problem {

@@ -1,4 +1,6 @@
 import { evidence, partsOf, text } from '../../api/advice/text.ts';
+import type { DriverFact } from '../model/driver-fact.ts';
+import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 
 /** The response of a pod, or the error of a request to it. */
@@ -10,6 +12,11 @@ export function quotation(pod: string, words: string): Explanation {
 export function asSentence(words: Explanation): Explanation {
   const last = partsOf(words).at(-1);
   return typeof last === 'object' && last.part === 'evidence' && !/[.?!]$/.test(last.text) ? text`${words}.` : words;
+}
+
+/** Follows what a driver observed with the place for the advice on it, outside of any quotation. */
+export function withFact(words: Explanation, fact: DriverFact | undefined): Explanation {
+  return fact ? text`${asSentence(words)} ${symptom({ kind: 'DriverReports', fact })}` : words;
 }
 
 /** The items with commas between them. */

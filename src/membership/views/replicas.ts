@@ -1,3 +1,4 @@
+import type { Observed } from '../model/driver-fact.ts';
 import type { HeldReplicas, ReplicaGroup, UnknownPlacement } from '../model/evidence.ts';
 import type { Facts } from '../model/observation.ts';
 import type { RaftState } from './raft-state.ts';
@@ -64,7 +65,7 @@ export function silenceOf(id: string, { leader }: RaftState): number {
 }
 
 /** Why the version of a pod that responded allows no removal. */
-export function cannotRemoveIn({ views }: Pick<RaftState, 'views'>): string | undefined {
+export function cannotRemoveIn({ views }: Pick<RaftState, 'views'>): Observed | undefined {
   return views.map(({ view }) => view.cannotRemove).find((cause) => cause !== undefined);
 }
 

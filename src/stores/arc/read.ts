@@ -2,7 +2,7 @@ import type { Member, MemberRecord, RaftRole, ReadResult, Suffrage, View } from 
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, parseLastContact } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { describeError, excerpt, failed, InvalidResponse, noTokenAdvice } from '../common/errors.ts';
+import { describeError, excerpt, failed, failedWithoutToken, InvalidResponse } from '../common/errors.ts';
 import { clusterPath, decodeCluster, describeResponse, lacksRoute, toRequest } from './client.ts';
 import type { ClusteredResponse, RaftStatus } from './client.ts';
 import { readPrimary } from './primary.ts';
@@ -23,17 +23,16 @@ export function classifyRead(response: HttpResponse, token?: string): ReadResult
   const message = describeResponse(response, token);
   switch (response.status) {
     case 401:
-      return failed(
-        'unauthorized',
-        `${message}. ${token === undefined ? noTokenAdvice : 'Check that the Secret holds a token of this cluster'}`,
-      );
+      return token === undefined
+        ? failedWithoutToken(message)
+        : failed('unauthorized', message, { kind: 'TokenRejected' });
     case 403:
       return failed('forbidden', message);
     case 404:
     case 405:
       return lacksRoute(response, 'GET')
         ? failed('unsupported', `${message}. This Arc server has no cluster API`)
-        : failed('invalid', `${message}. This is not an Arc response: check spec.admin.port`);
+        : failed('invalid', `${message}. This is not an Arc response`, { kind: 'PortWrong' });
     case 502:
     case 503:
     case 504:

@@ -1,6 +1,7 @@
 import { stores } from '../../api/stores.ts';
 import type { StoreCapabilities, StoreType } from '../../api/stores.ts';
 import type { CopyComparison } from '../../membership/model/copies.ts';
+import type { Observed } from '../../membership/model/driver-fact.ts';
 import type {
   DataComparison,
   DataPlacement,
@@ -16,7 +17,7 @@ import type { Keep } from './retention.ts';
 
 /**
  * One store's admin API. A driver only reports: `membership/` derives leadership, liveness and commitment from its
- * views. It is stateless, so one driver serves every RaftCluster of its store type.
+ * views, and advice from its facts. It is stateless, so one driver serves every RaftCluster of its store type.
  */
 export interface StoreDriver {
   readonly traits: StoreTraits;
@@ -160,7 +161,7 @@ export interface MessagingEndpoint {
 export type RemovalPermission =
   | { readonly kind: 'allowed' }
   | { readonly kind: 'forbidden' | 'unauthorized' | 'unsupported' }
-  | { readonly kind: 'unknown'; readonly message: string };
+  | ({ readonly kind: 'unknown' } & Observed);
 
 /** How a store exchanges a ServiceAccount token for a token of its own. No method throws. */
 export interface LoginApi {
@@ -228,8 +229,7 @@ type DataTraits<Kind> = Kind extends 'raftLog' ? unknown : { readonly data: Data
 
 export const invalidId = 'not sent: the API of the store cannot address this member ID';
 
-const invalidToken =
-  'the token contains a line break or another character that is not allowed in an HTTP header. Check its Secret';
+const invalidToken = 'the token contains a line break or another character that is not allowed in an HTTP header';
 
 /** Adds what every driver guarantees: no method throws, and a removal is sent at most once. */
 export function createDriver<Type extends StoreType>(
@@ -244,7 +244,9 @@ export function createDriver<Type extends StoreType>(
     ...shared,
     traits: { data: { kind: 'raftLog' }, ...shared.traits, ...capabilities, removalRight: auth.removalRight },
     read: async (node, ...extras) =>
-      isSendable(node) ? readNode(api, node, ...extras) : failed('unauthorized', invalidToken),
+      isSendable(node)
+        ? readNode(api, node, ...extras)
+        : failed('unauthorized', invalidToken, { kind: 'TokenUnsendable' }),
     mayRemove: async (node) =>
       isSendable(node) ? api.mayRemove(node).catch(unknownOutcome) : { kind: 'unauthorized' },
     // Go decodes a lone surrogate as U+FFFD, which would name another member.

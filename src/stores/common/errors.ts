@@ -1,3 +1,4 @@
+import type { DriverFact } from '../../membership/model/driver-fact.ts';
 import type { ReadFailure, ReadResult } from '../../membership/model/evidence.ts';
 import { HttpError } from '../../ports/http.ts';
 import type { HttpErrorCode, HttpResponse, TlsProblem } from '../../ports/http.ts';
@@ -8,6 +9,12 @@ import type { HttpErrorCode, HttpResponse, TlsProblem } from '../../ports/http.t
  */
 export class InvalidResponse extends Error {
   override readonly name = 'InvalidResponse';
+  readonly fact: DriverFact | undefined;
+
+  constructor(message: string, fact?: DriverFact) {
+    super(message);
+    this.fact = fact;
+  }
 }
 
 /** A response that may be genuine, but is too complex to decode. */
@@ -47,39 +54,41 @@ export function describeStatus(status: number, reason: string, ...secrets: reado
   return text === '' ? `HTTP ${status}` : `HTTP ${status}: ${text}`;
 }
 
-export const noTokenAdvice = 'No token is configured. Set spec.admin.tokenSecretRef';
+export function failed(
+  failure: ReadFailure,
+  message: string,
+  fact?: DriverFact,
+): ReadResult & { readonly kind: 'failed' } {
+  return { kind: 'failed', failure, message, ...(fact && { fact }) };
+}
 
-export function failed(failure: ReadFailure, message: string): ReadResult & { readonly kind: 'failed' } {
-  return { kind: 'failed', failure, message };
+/** For a refusal, described by `message`, of a request that had no token. */
+export function failedWithoutToken(message: string): ReadResult {
+  return failed('unauthorized', `${message}. No token is configured`, { kind: 'TokenMissing' });
 }
 
 /** Classifies a read that got no response, or an unreadable one. */
 export function classifyReadError(error: unknown): ReadResult & { readonly kind: 'failed' } {
-  if (error instanceof InvalidResponse) return failed('invalid', error.message);
+  if (error instanceof InvalidResponse) return failed('invalid', error.message, error.fact);
   if (!(error instanceof HttpError)) return failed('unreachable', describeError(error));
-  const advice = error.tlsProblem ? tlsAdvice[error.tlsProblem] : error.code === 'reset' ? resetCauses : undefined;
-  const result = failed(
-    failureByCode[error.code],
-    advice === undefined ? error.message : `${error.message}. ${advice}`,
-  );
-  const isDistrust = error.tlsProblem === 'unknownCa' || error.tlsProblem === 'clientCertificateRejected';
-  return isDistrust ? { ...result, isDistrust } : result;
+  const fact = error.tlsProblem ? tlsFacts[error.tlsProblem] : factByCode[error.code];
+  return failed(failureByCode[error.code], error.message, fact);
 }
 
-/** A sidecar with strict mTLS closes connections from outside its mesh without a response. */
-const resetCauses = 'The process may have restarted, or a service mesh may require its own mTLS';
+export const tlsFacts: Readonly<Record<TlsProblem, DriverFact>> = {
+  mayRequireTls: { kind: 'PlainConnectionClosed' },
+  notTls: { kind: 'ServerLacksTls' },
+  unknownCa: { kind: 'CaUnknown' },
+  wrongServerName: { kind: 'ServerNameDiffers' },
+  serverCertificateExpired: { kind: 'ServerCertificateExpired' },
+  clientCertificateMissing: { kind: 'ClientCertificateMissing' },
+  clientCertificateRejected: { kind: 'ClientCertificateRejected' },
+  clientCertificateUnreadable: { kind: 'ClientCertificateUnreadable' },
+};
 
-export const tlsAdvice: Readonly<Record<TlsProblem, string>> = {
-  mayRequireTls: `If the store uses TLS, set spec.admin.scheme to HTTPS. ${resetCauses}`,
-  notTls: 'Set spec.admin.scheme to HTTP',
-  unknownCa: "Set spec.admin.caSecretRef to the CA that signed the store's certificate",
-  wrongServerName: "Set spec.admin.serverName to a name in the store's certificate ({pod} stands for the pod name)",
-  serverCertificateExpired: "Renew the store's certificate",
-  clientCertificateMissing: 'Set spec.admin.clientCertificateSecretRef',
-  clientCertificateRejected:
-    'Set spec.admin.clientCertificateSecretRef to a valid certificate from a CA the store trusts',
-  clientCertificateUnreadable:
-    'Check the certificate and private key in the Secret of spec.admin.clientCertificateSecretRef',
+const factByCode: Readonly<Partial<Record<HttpErrorCode, DriverFact>>> = {
+  reset: { kind: 'ConnectionClosed' },
+  protocol: { kind: 'NotHttp' },
 };
 
 const failureByCode: Readonly<Record<HttpErrorCode, ReadFailure>> = {

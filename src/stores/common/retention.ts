@@ -54,7 +54,7 @@ export class Retention {
 
   get #noRoom(): string {
     const limit = `${Math.floor(this.#limit / 1_048_576)} MiB`;
-    return `the responses being evaluated exceed the limit of ${limit}. If this lasts, raise the memory limit`;
+    return `the responses being evaluated exceed their share of the memory limit (${limit})`;
   }
 }
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import type { DriverFact } from '../../membership/model/driver-fact.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
 import { atMost, decodeResponse, printableText, uint64 } from '../common/decode.ts';
 import type { AdminNode, Session } from '../common/driver.ts';
@@ -136,42 +137,50 @@ function nonGrpcKindOf(response: HttpResponse): ErrorKind {
   return response.status === 504 ? 'timeout' : 'other';
 }
 
-/** Describes an error response, with its remedy if one is known, and with credentials redacted. */
+/** Describes an error response, with credentials redacted. */
 export function describeResponse(response: HttpResponse, { token, session }: AdminNode): string {
   const secrets = [token, session?.username, session?.password, session?.token];
   const message = describeStatus(response.status, reasonOf(response), ...secrets);
-  const remedy = remedyFor(response);
-  return remedy === undefined ? message : `${message}. ${remedy}`;
+  const meaning = causeOf(response)?.meaning;
+  return meaning === undefined ? message : `${message}. ${meaning}`;
 }
 
-function remedyFor(response: HttpResponse): string | undefined {
-  const reason = reasonOf(response);
-  const known = remedies.find(([prefix]) => reason.startsWith(prefix))?.[1];
+export function factOf(response: HttpResponse): DriverFact | undefined {
+  return causeOf(response)?.fact;
+}
+
+interface Cause {
+  readonly fact: DriverFact;
+  /** What the error means, where etcd's words do not say so. */
+  readonly meaning?: string;
+}
+
+function causeOf(response: HttpResponse): Cause | undefined {
+  // The error about the Host header starts with a line break.
+  const reason = reasonOf(response).trimStart();
+  const known = causes.find(([prefix]) => reason.startsWith(prefix))?.[1];
   return known ?? (errorKindOf(response) === 'brokenGateway' ? brokenGateway : undefined);
 }
 
-const brokenGateway =
-  'The JSON gateway of etcd cannot connect to etcd. It uses the server certificate as its client certificate: add the ' +
-  'clientAuth usage to that certificate, and its CA to --trusted-ca-file';
+const brokenGateway: Cause = {
+  fact: { kind: 'GatewayRefused' },
+  meaning: 'The JSON gateway of etcd cannot connect to etcd. It uses the server certificate as its client certificate',
+};
 
-const gatewayPage = 'docs/stores/etcd.md#json-gateway';
-
-/** Remedies by the prefix of the error message. */
-const remedies: readonly (readonly [string, string])[] = [
-  ['etcdserver: user name is empty', 'Authentication is enabled in etcd: set spec.admin.passwordSecretRef'],
-  ['etcdserver: authentication failed', 'Check the password in the Secret, and the username (spec.admin.username)'],
-  ['etcdserver: permission denied', 'Grant the user the root role in etcd'],
+/** By the prefix of the error message. */
+const causes: readonly (readonly [string, Cause])[] = [
   [
-    'CommonName of client',
-    'With authentication enabled, the JSON gateway needs a client certificate without a common name in ' +
-      `spec.admin.clientCertificateSecretRef, and a password in spec.admin.passwordSecretRef (${gatewayPage})`,
+    'etcdserver: user name is empty',
+    { fact: { kind: 'PasswordMissing' }, meaning: 'Authentication is enabled in etcd' },
   ],
+  ['etcdserver: authentication failed', { fact: { kind: 'PasswordRejected' } }],
+  ['etcdserver: permission denied', { fact: { kind: 'RootRoleMissing' } }],
+  ['CommonName of client', { fact: { kind: 'CommonNameRejected' } }],
   [
     '404 page not found',
-    'The JSON gateway of etcd is off, or on another port. Set --enable-grpc-gateway=true in etcd ' +
-      `(spec.etcd.enableGRPCGateway with etcd-druid), or set spec.admin.port (${gatewayPage})`,
+    { fact: { kind: 'GatewayOff' }, meaning: 'The JSON gateway of etcd is off, or on another port' },
   ],
-  ['etcd received your request, but the Host', 'Add the pod addresses to --host-whitelist, or use HTTPS'],
+  ['etcd received your request, but the Host', { fact: { kind: 'HostRefused' } }],
 ];
 
 // The response fields that are used. Protobuf's JSON writes 64-bit numbers as decimal strings, and omits fields that

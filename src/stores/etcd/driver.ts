@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
 import type { StoreTraits } from '../../membership/model/observation.ts';
-import { ShortOfCpu } from '../../ports/http.ts';
+import { HttpError, ShortOfCpu } from '../../ports/http.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
 import { decodeResponse, uint64 } from '../common/decode.ts';
 import { createDriver, invalidId, sendOnce } from '../common/driver.ts';
@@ -17,7 +17,16 @@ import type {
 } from '../common/driver.ts';
 import { describeError, StatusError } from '../common/errors.ts';
 import { recheckWith } from '../common/recheck.ts';
-import { decodeError, decodeMembers, describeResponse, errorKindOf, query, reasonOf, toRequest } from './client.ts';
+import {
+  decodeError,
+  decodeMembers,
+  describeResponse,
+  errorKindOf,
+  factOf,
+  query,
+  reasonOf,
+  toRequest,
+} from './client.ts';
 import type { Call } from './client.ts';
 import { linearizableList, read, readDigests } from './read.ts';
 
@@ -277,9 +286,11 @@ async function readHash(node: AdminNode, revision: bigint): Promise<Hash> {
 
 function comparisonFailure(error: unknown, node: AdminNode): DataMatch {
   if (!(error instanceof StatusError)) {
-    const hint = error instanceof ShortOfCpu ? '' : '. A large database may need a longer spec.admin.requestTimeout';
-    return { kind: 'failed', cause: `${describeError(error)}${hint}`, isForbidden: false };
+    const isSlow = error instanceof HttpError && error.code === 'timeout' && !(error instanceof ShortOfCpu);
+    const failure = { kind: 'failed', cause: describeError(error), isForbidden: false } as const;
+    return isSlow ? { ...failure, fact: { kind: 'ComparisonTimedOut' } } : failure;
   }
   const isForbidden = ['forbidden', 'unauthorized'].includes(errorKindOf(error.response));
-  return { kind: 'failed', cause: describeResponse(error.response, node), isForbidden };
+  const fact = factOf(error.response);
+  return { kind: 'failed', cause: describeResponse(error.response, node), isForbidden, ...(fact && { fact }) };
 }

@@ -7,7 +7,7 @@ import type { AdminNode, RecheckRequest } from '../common/driver.ts';
 import { classifyReadError, excerpt, failed, InvalidResponse, StatusError } from '../common/errors.ts';
 import { readRecordsAt, requestTo } from '../common/request.ts';
 import type { Records } from '../common/request.ts';
-import { decodeMembers, decodeStatus, describeResponse, errorKindOf, query, toRequest } from './client.ts';
+import { decodeMembers, decodeStatus, describeResponse, errorKindOf, factOf, query, toRequest } from './client.ts';
 import type { Call, ErrorKind, EtcdMember, MemberListResponse, StatusResponse } from './client.ts';
 
 /** An election may happen between two responses, but rarely twice in a row. */
@@ -74,16 +74,17 @@ function leaderDigest(list: Uint8Array, { leader, raftTerm, version, errors }: S
   return JSON.stringify([sha256(list), leader, String(raftTerm), version, errors]);
 }
 
-class UnsupportedVersion extends Error {
-  override readonly name = 'UnsupportedVersion';
-}
+class UnsupportedVersion extends InvalidResponse {}
 
 /** 3.4 ignores `linearizable`, so its reads would falsely appear to prove a quorum. */
 function checkVersion({ version }: StatusResponse): void {
   const [, major, minor] = /^(\d{1,4})\.(\d{1,4})\./.exec(version) ?? [];
   const isOld = Number(major) < 3 || (Number(major) === 3 && Number(minor) < 5);
   if (major === undefined || isOld)
-    throw new UnsupportedVersion(`etcd ${excerpt(version)} is not supported. Upgrade to 3.5 or newer`);
+    throw new UnsupportedVersion(
+      `etcd ${excerpt(version)} is not supported`,
+      isOld ? { kind: 'VersionTooOld', oldest: '3.5' } : undefined,
+    );
 }
 
 async function listMembers(
@@ -165,9 +166,7 @@ function toView({ status, members, isConfirmed }: ViewInput): View {
 function checkResponder({ header }: StatusResponse, response: MemberListResponse): void {
   const { cluster_id, member_id } = response.header;
   if (header.member_id !== member_id || header.cluster_id !== cluster_id)
-    throw new InvalidResponse(
-      'several members respond at the address of one pod. Set spec.admin.port to a port without a load-balancing proxy',
-    );
+    throw new InvalidResponse('several members respond at the address of one pod', { kind: 'PortLoadBalanced' });
 }
 
 /**
@@ -201,14 +200,17 @@ function toMember({ ID, name, peerURLs, clientURLs, isLearner }: EtcdMember): Me
 /** Classifies an error that `readView` threw. */
 function classifyFailure(error: unknown, node: AdminNode): ReadResult {
   if (error instanceof StatusError)
-    return failed(failureByKind[errorKindOf(error.response)], describeResponse(error.response, node));
+    return failed(
+      failureByKind[errorKindOf(error.response)],
+      describeResponse(error.response, node),
+      factOf(error.response),
+    );
   // A gRPC-only port does not send a valid HTTP/1.1 response.
   if (error instanceof HttpError && error.code === 'protocol')
-    return failed(
-      'invalid',
-      `${error.message}. If etcd has --listen-client-http-urls, set spec.admin.port to that port`,
-    );
-  return error instanceof UnsupportedVersion ? failed('unsupported', error.message) : classifyReadError(error);
+    return failed('invalid', error.message, { kind: 'PortMayBeGrpcOnly' });
+  return error instanceof UnsupportedVersion
+    ? failed('unsupported', error.message, error.fact)
+    : classifyReadError(error);
 }
 
 const failureByKind: Readonly<Record<ErrorKind, ReadFailure>> = {

@@ -12,6 +12,7 @@ import {
   connect,
   describeApiError,
   describeFailure,
+  observeFailure,
   subjects,
   withConnection,
 } from './client.ts';
@@ -78,7 +79,7 @@ export async function evacuate(node: AdminNode, id: string, mayStillSend: () => 
   }
 }
 
-const noSystemUser = 'no user of the system account is configured. Set spec.admin.passwordSecretRef';
+const noSystemUser = 'no user of the system account is configured';
 
 /** Logs in first, so that nothing but the write follows `mayStillSend`. Any server forwards the request to the leader. */
 async function sendChange(node: AdminNode, subject: string, id: string, mayStillSend: () => boolean): Promise<Outcome> {
@@ -112,7 +113,7 @@ const unusedId = '-';
  */
 export async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
   const { session } = node;
-  if (!session) return { kind: 'unknown', message: noSystemUser };
+  if (!session) return { kind: 'unknown', message: noSystemUser, fact: { kind: 'PasswordMissing' } };
   let isConnected = false;
   try {
     return await withConnection(node, session, (connection) => {
@@ -124,7 +125,7 @@ export async function mayRemove(node: AdminNode): Promise<RemovalPermission> {
     const isIgnored = isConnected && (code === 'timeout' || code === 'noResponders');
     const isRefused =
       code === 'unauthorized' || code === 'forbidden' || (isIgnored && (await isInOtherAccount(node, session)));
-    return isRefused ? { kind: 'forbidden' } : { kind: 'unknown', message: describeFailure(error) };
+    return isRefused ? { kind: 'forbidden' } : { kind: 'unknown', ...observeFailure(error) };
   }
 }
 

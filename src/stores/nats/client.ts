@@ -1,10 +1,11 @@
 import { z } from 'zod';
 
+import type { DriverFact, Observed } from '../../membership/model/driver-fact.ts';
 import type { TlsProblem } from '../../ports/http.ts';
 import { MessagingError } from '../../ports/messaging.ts';
 import type { MessagingConnection, MessagingErrorCode, MessagingUser } from '../../ports/messaging.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { describeError, excerpt, StatusError, tlsAdvice } from '../common/errors.ts';
+import { describeError, excerpt, StatusError, tlsFacts } from '../common/errors.ts';
 
 export const subjects = {
   remove: '$JS.API.SERVER.REMOVE',
@@ -45,19 +46,20 @@ export function codeOf(error: unknown): MessagingErrorCode | undefined {
   return error instanceof MessagingError ? error.code : undefined;
 }
 
-/** Describes a failed request to either port, with the remedy if there is one. */
+/** Describes a failed request to either port. */
 export function describeFailure(error: unknown): string {
-  if (error instanceof StatusError) return error.message;
-  if (!(error instanceof MessagingError)) return describeError(error);
-  const { code, message, tlsProblem } = error;
-  if (tlsProblem === undefined) return message;
-  // A server that waits for a handshake looks like one that is frozen or stopping.
-  if (code !== 'tls') return `${message}. If it has handshake_first, set spec.admin.nats.tls to HandshakeFirst`;
-  return `${message}. ${clientPortAdvice[tlsProblem]}`;
+  return error instanceof StatusError || error instanceof MessagingError ? error.message : describeError(error);
 }
 
-const clientPortAdvice: Readonly<Record<TlsProblem, string>> = {
-  ...tlsAdvice,
-  mayRequireTls: 'Set spec.admin.nats.tls to Enabled',
-  notTls: 'Set spec.admin.nats.tls to Disabled, or to Enabled if the server has TLS without handshake_first',
+/** Describes a failed request to the client port, with what it shows about the TLS settings. */
+export function observeFailure(error: unknown): Observed {
+  const message = describeFailure(error);
+  if (!(error instanceof MessagingError) || error.tlsProblem === undefined) return { message };
+  return { message, fact: error.code === 'tls' ? clientPortFacts[error.tlsProblem] : { kind: 'ClientPortSilent' } };
+}
+
+const clientPortFacts: Readonly<Record<TlsProblem, DriverFact>> = {
+  ...tlsFacts,
+  mayRequireTls: { kind: 'ClientPortUsesTls' },
+  notTls: { kind: 'ClientPortStartsPlain' },
 };

@@ -42,7 +42,7 @@ export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | 
   if (unreadable !== undefined)
     return {
       kind: 'unknown',
-      cause: `no server reports the whole Raft group of stream ${unreadable}. If this lasts, lower its replicas to the servers that it has`,
+      cause: `no server reports the whole Raft group of stream ${unreadable}`,
     };
   // Every replica has the name and the address of its stream.
   return byName.flatMap(([, replicas]) => replicas.slice(0, 1).map((first) => toGroup(first, replicas, reports)));

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 
+import type { DriverFact } from '../../membership/model/driver-fact.ts';
 import type { HiddenGroups, ReplicaGroup, UnknownPlacement } from '../../membership/model/evidence.ts';
 import { longList } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
@@ -20,8 +21,6 @@ interface Evidence {
   /** By the account users, requested after the reports were read. */
   readonly listings: readonly Listing[];
 }
-
-const usersSecret = 'the Secret of spec.admin.nats.accountUsersSecretRef';
 
 /**
  * Finds the streams that no reporter holds. Only a client of an account can list them, so every account must be listed
@@ -80,19 +79,20 @@ function isListed(account: string, listings: readonly Listing[]): boolean {
 
 /** `isUnauthorized` marks a cause that only a change of the Secrets or of the configuration resolves. */
 function cannotList(account: string, { leader, listings }: Evidence, anonymous: Listing | undefined): UnknownPlacement {
-  const because = (cause: string, isUnauthorized: boolean): UnknownPlacement => ({
+  const because = (cause: string, isUnauthorized: boolean, fact?: DriverFact): UnknownPlacement => ({
     kind: 'unknown',
     cause: `the streams of account ${displayName(account)} cannot be listed: ${cause}`,
     isUnauthorized,
+    ...(fact && { fact }),
   });
   if (!leader.holdings.account_details.some(({ id }) => id === account))
-    return because(`JetStream is disabled for it. Enable it, and add one of its users to ${usersSecret}`, true);
+    return because('JetStream is disabled for it', true);
   const failure = failureOf(account, listings, anonymous);
-  if (failure?.isRefused === false) return because(failure.message, false);
+  if (failure?.isRefused === false) return because(failure.message, false, failure.fact);
   const problem = leader.node.messaging?.accountUsersProblem;
-  if (problem !== undefined) return because(`${problem} Check ${usersSecret}`, true);
-  if (failure) return because(`${failure.message}. A user of that account must be in ${usersSecret}`, true);
-  return because(`it has no user. Add one to ${usersSecret}`, true);
+  if (problem !== undefined) return because(problem.replace(/\.$/, ''), true, { kind: 'AccountUsersUnusable' });
+  if (failure) return because(failure.message, true, failure.fact ?? { kind: 'AccountUserRefused' });
+  return because('it has no user', true, { kind: 'AccountUserMissing' });
 }
 
 /** A user whose login failed may belong to any account. One that was not refused may succeed next time. */

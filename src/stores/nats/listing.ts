@@ -1,21 +1,21 @@
 import { z } from 'zod';
 
+import type { Observed } from '../../membership/model/driver-fact.ts';
 import type { MessagingConnection, MessagingUser } from '../../ports/messaging.ts';
 import { decodeResponse, longList } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { InvalidResponse } from '../common/errors.ts';
-import { apiErrorSchema, codeOf, describeApiError, describeFailure, subjects, withConnection } from './client.ts';
+import { apiErrorSchema, codeOf, describeApiError, observeFailure, subjects, withConnection } from './client.ts';
 
 /** Every stream that the meta leader has assigned in one account, whether or not a running server holds it. */
 export type Listing =
   | { readonly kind: 'listed'; readonly account: string; readonly streams: readonly string[] }
   | FailedListing;
 
-interface FailedListing {
+interface FailedListing extends Observed {
   readonly kind: 'failed';
   /** Known if the login succeeded. */
   readonly account: string | undefined;
-  readonly message: string;
   /** The server refused the credentials or the TLS settings, so waiting does not help. */
   readonly isRefused: boolean;
 }
@@ -38,7 +38,7 @@ export async function listStreams(
   } catch (error) {
     const code = codeOf(error);
     const isRefused = code === 'unauthorized' || code === 'forbidden' || code === 'tls';
-    return { kind: 'failed', account, message: describeFailure(error), isRefused };
+    return { kind: 'failed', account, ...observeFailure(error), isRefused };
   }
 }
 

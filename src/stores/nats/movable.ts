@@ -28,7 +28,7 @@ export const verifiedSettings: ReadonlyMap<string, readonly string[] | undefined
     .map((name) => [name, undefined] as const),
 ]);
 
-/** Why an evacuation must not include the stream, and what a user can do instead. Undefined if it may. */
+/** Why an evacuation must not include the stream. Undefined if it may. */
 export function immovableBecause(
   address: StreamAddress,
   replicas: readonly Stream[],
@@ -38,7 +38,7 @@ export function immovableBecause(
   if (replicas.some(({ config }) => config['retention'] === 'interest'))
     return {
       cause: 'NATS loses messages when an interest stream gets a new replica',
-      remedy: 'Set the retention to limits meanwhile.',
+      fact: { kind: 'InterestRetention' },
       losesData: true,
       command: limitsRetentionCommand(address),
     };
@@ -46,10 +46,10 @@ export function immovableBecause(
   if (unverified !== undefined)
     return {
       cause: `a move with ${unverified} is not known to be safe`,
-      remedy: 'Stop the publishers, and move each stream yourself.',
+      fact: { kind: 'SettingUnverified' },
     };
   if (!reports.some(({ holdings }) => holdings.config.unique_tag !== undefined)) return undefined;
-  return { cause: 'with unique_tag, NATS could drop a replica', remedy: 'Move each stream yourself.' };
+  return { cause: 'with unique_tag, NATS could drop a replica', fact: { kind: 'UniqueTag' } };
 }
 
 type Setting = readonly [name: string, value: unknown];

@@ -13,7 +13,7 @@ import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, readServer }
 import type { MetaGroup, Server } from './monitor.ts';
 import type { OfflineStreams } from './offline.ts';
 import { recoverNames } from './peer-id.ts';
-import { canEvacuate, cannotRemoveBecause, productName, unsupportedBecause, versionRemedy } from './support.ts';
+import { canEvacuate, cannotRemoveBecause, productName, supportedVersions, unsupportedBecause } from './support.ts';
 import { readLeafNames, unsupportedTopology } from './topology.ts';
 
 /** The status of `/healthz` while the client port is closed: during startup, lame-duck mode and shutdown. */
@@ -62,19 +62,19 @@ function classifyStatus(response: HttpResponse): ReadResult {
   const text = bodyText(response);
   const message = describeStatus(response.status, text);
   if (text.startsWith('Client sent an HTTP request to an HTTPS server'))
-    return failed('invalid', `${message}. Set spec.admin.scheme to HTTPS`);
+    return failed('invalid', message, { kind: 'ServerUsesTls' });
   return [502, 503, 504].includes(response.status)
     ? failed('unreachable', `${message}. The response probably came from a proxy in front of NATS`)
-    : failed('invalid', `${message}. This is not a response of the NATS monitor port: check spec.admin.port`);
+    : failed('invalid', `${message}. This is not a response of the NATS monitor port`, { kind: 'PortWrong' });
 }
 
 function withoutMetaGroup({ server, usage, health }: Responses, raft: HttpResponse): ReadResult {
   // The health check ignores JetStream only if the configuration does not enable it.
-  if (usage.disabled && health === 200) return notClustered('JetStream is not enabled', 'config.jetstream.enabled');
+  if (usage.disabled && health === 200) return notClustered('JetStream is not enabled');
   if (!usage.disabled && server.cluster.cluster_port === undefined)
-    return notClustered('JetStream is not clustered', 'config.cluster.enabled');
+    return { ...notClustered('JetStream is not clustered'), fact: { kind: 'StreamsUnclustered' } };
   if (bodyText(raft) === '404 page not found')
-    return failed('unsupported', `${productName(server)} does not report its Raft state. ${versionRemedy}`);
+    return failed('unsupported', `${productName(server)} does not report its Raft state. ${supportedVersions}`);
   if (!usage.disabled || health !== 503) return failed('unreachable', 'NATS is starting or shutting down');
   // Both causes end in the same state. Only the leader's configuration shows whether the server is still a member.
   return failed(
@@ -84,9 +84,8 @@ function withoutMetaGroup({ server, usage, health }: Responses, raft: HttpRespon
   );
 }
 
-function notClustered(state: string, chartValue: string): ReadResult {
-  const message = `${state}, so NATS has no Raft group. In the chart, set ${chartValue} to true`;
-  return { kind: 'notClustered', usesRaft: false, message };
+function notClustered(state: string) {
+  return { kind: 'notClustered', usesRaft: false, message: `${state}, so NATS has no Raft group` } as const;
 }
 
 function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, hasOffline: boolean): ReadResult {
@@ -98,7 +97,7 @@ function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, ha
     };
   if (meta.quorum_needed !== Math.floor(meta.size / 2) + 1) {
     const quorum = `The quorum of the meta group is ${meta.quorum_needed} of ${meta.size}`;
-    return failed('unsupported', `${quorum}, as it is during a rescue. Complete the rescue first`);
+    return failed('unsupported', `${quorum}, as it is during a rescue`);
   }
   const unsupported = unsupportedBecause(server);
   const cannotRemove = cannotRemoveBecause(server);

@@ -1,10 +1,11 @@
 import { isTested, stores, upgradePath } from '../../api/stores.ts';
+import type { Observed } from '../../membership/model/driver-fact.ts';
 import type { Server } from './monitor.ts';
 
 const { newest } = stores.Nats.versions;
 
 /** 2.10.16 has no `/raftz`. */
-export const versionRemedy = `Use a release of NATS from 2.10.18 to ${newest}`;
+export const supportedVersions = `The operator supports the releases from 2.10.18 to ${newest}`;
 
 /**
  * For each older series, the first release on which removals were tested. 2.10 and the early releases of the others confirm a
@@ -16,7 +17,7 @@ const firstRemoving: Readonly<Record<string, number>> = { '2.10': Infinity, '2.1
 export function unsupportedBecause(server: Server): string | undefined {
   const { version } = server;
   if (version === undefined || !/^\d+\.\d+\.\d+$/.test(version) || !isTested(stores.Nats, version))
-    return `Removals are not supported on ${productName(server)}. ${versionRemedy}.`;
+    return `Removals are not supported on ${productName(server)}. ${supportedVersions}.`;
   if (!usesJwtAccounts(server)) return undefined;
   return (
     'Removals are not supported with JWT accounts (operator mode), because no server can list all their streams. ' +
@@ -25,16 +26,15 @@ export function unsupportedBecause(server: Server): string | undefined {
 }
 
 /** Why no member is removed while this server runs, although everything else is supported. */
-export function cannotRemoveBecause({ version = '' }: Server): string | undefined {
+export function cannotRemoveBecause({ version = '' }: Server): Observed | undefined {
   const [, series = '', patch] = /^(\d+\.\d+)\.(\d+)/.exec(version) ?? [];
   const first = firstRemoving[series];
   if (first === undefined || Number(patch) >= first) return undefined;
   const path = upgradePath(stores.Nats, [version]);
-  const upgrade = first === Infinity ? path : `${series}.${first} or ${path}`;
-  return (
-    `The operator removes no member on NATS ${version}, which may confirm a removal before it is committed. ` +
-    `Upgrade to ${upgrade}, or see docs/stores/nats.md#scale-down-before-215.`
-  );
+  return {
+    message: `The operator removes no member on NATS ${version}, which may confirm a removal before it is committed.`,
+    fact: { kind: 'VersionCannotRemove', versions: first === Infinity ? path : `${series}.${first} or ${path}` },
+  };
 }
 
 export function productName({ version }: Server): string {

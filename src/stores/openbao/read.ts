@@ -4,7 +4,7 @@ import type { MemberRecord, ReadResult, View } from '../../membership/model/evid
 import type { HttpResponse } from '../../ports/http.ts';
 import { firstLabel, printableText } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, InvalidResponse, noTokenAdvice, StatusError } from '../common/errors.ts';
+import { failed, failedWithoutToken, InvalidResponse, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   configurationSchema,
@@ -37,21 +37,19 @@ export async function read(node: AdminNode, withLiveness = false): Promise<ReadR
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     const { response } = error;
-    // A standby redirects requests that only the active node can serve, including any with an unknown token.
     const result =
-      response.status === 307
-        ? failed(
-            'unauthorized',
-            `${describeResponse(response, node)}. ${node.token === undefined ? noTokenAdvice : redirectAdvice}`,
-          )
-        : classifyReadFailure(response, node, 'OpenBao');
+      response.status === 307 ? classifyRedirect(response, node) : classifyReadFailure(response, node, 'OpenBao');
     return withClusterName(result, clusterName);
   }
 }
 
-const redirectAdvice =
-  'The standby redirected the request. Check that the token is valid and disable_standby_reads is off. For Vault, set ' +
-  'spec.store.type to Vault';
+/** A standby redirects requests that only the active node can serve, including any with an unknown token. */
+function classifyRedirect(response: HttpResponse, node: AdminNode): ReadResult {
+  const message = describeResponse(response, node);
+  if (node.token === undefined) return failedWithoutToken(message);
+  const meaning = 'The standby redirected the request, as it does for an unknown token or with disable_standby_reads';
+  return failed('unauthorized', `${message}. ${meaning}`, { kind: 'StandbyRedirects' });
+}
 
 /**
  * Reads one node's own view. OpenBao reports neither a term nor the last leader contact, so the driver writes through
@@ -147,7 +145,7 @@ async function findOwnId(node: AdminNode, servers: readonly RaftServer[]): Promi
   const [only, another] = servers.filter((server) => isAtPod(server, node));
   if (only && !another) return only.node_id;
   throw new InvalidResponse(
-    'the node reports no cluster address and the pod matches no single member. Set enable_response_header_raft_node_id = true in OpenBao',
+    'the node reports no cluster address and the pod matches no single member. It sends its ID only with enable_response_header_raft_node_id',
   );
 }
 

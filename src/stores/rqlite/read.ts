@@ -51,10 +51,10 @@ function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResul
   const message = describeBasicAuthError(response, node);
   switch (response.status) {
     case 401:
-      return failed('unauthorized', `${message}. ${remedyFor(node)}`);
+      return unauthorized(message, node);
     case 400:
       return bodyText(response).startsWith('Client sent an HTTP request to an HTTPS server')
-        ? failed('invalid', `${message}. Set spec.admin.scheme to HTTPS`)
+        ? failed('invalid', message, { kind: 'ServerUsesTls' })
         : failed('invalid', message);
     case 500:
       return isFromRqlite(response) ? failed('unreachable', message) : failed('invalid', message);
@@ -63,14 +63,15 @@ function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResul
     case 504:
       return failed('unreachable', `${message}. The response probably came from a proxy in front of rqlite`);
     default:
-      return failed('invalid', `${message}. This is not an rqlite response: check spec.admin.port`);
+      return failed('invalid', `${message}. This is not an rqlite response`, { kind: 'PortWrong' });
   }
 }
 
 /** rqlite returns 401 for both a wrong password and a missing permission. */
-function remedyFor({ session }: AdminNode): string {
-  if (!session) return 'Authentication is enabled in rqlite: set spec.admin.username and spec.admin.passwordSecretRef';
-  return 'Check that the rqlite user has the password in the Secret and the status permission';
+function unauthorized(message: string, { session }: AdminNode): ReadResult {
+  return session
+    ? failed('unauthorized', message, { kind: 'PasswordOrPermissionWrong', permission: 'status' })
+    : failed('unauthorized', `${message}. Authentication is enabled in rqlite`, { kind: 'UsernameAndPasswordMissing' });
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */

@@ -116,7 +116,7 @@ async function logIn(node: AdminNode, request: LoginRequest): Promise<LoginResul
     const { auth } = (await query(node, call, loginSchema)).parsed;
     return auth.renewable
       ? { kind: 'loggedIn', token: auth.client_token, ttl: auth.lease_duration }
-      : failed('forbidden', `Role ${role} issues tokens that cannot be renewed. Set its token_type to service`);
+      : failed('forbidden', `Role ${role} issues tokens that cannot be renewed, as it does with token_type batch`);
   } catch (error) {
     if (error instanceof StatusError) return classifyLoginFailure(error.response, request);
     const result = classifyReadError(error);
@@ -130,11 +130,12 @@ function classifyLoginFailure(response: HttpResponse, { mountPath, role, jwt, id
   const message = `Login at auth/${mountPath} failed with ${describeStatus(response.status, reason ?? '', jwt)}`;
   if (![400, 403, 404].includes(response.status)) return failed('unreachable', message);
   // The server gives no more detail for a missing mount or a failed TokenReview.
-  const advice =
-    reason === 'permission denied' || response.status === 404
-      ? 'Check that the auth method is enabled at that path, and that it can review tokens with the API server'
-      : `Check that role ${role} exists and is bound to ${identity}`;
-  return failed('unauthorized', `${message}. ${advice}`);
+  const isOfMethod = reason === 'permission denied' || response.status === 404;
+  return failed(
+    'unauthorized',
+    message,
+    isOfMethod ? { kind: 'AuthMethodDenies' } : { kind: 'RoleDenies', role, identity },
+  );
 }
 
 async function revoke(node: AdminNode): Promise<void> {

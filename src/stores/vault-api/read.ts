@@ -5,7 +5,7 @@ import { HttpError } from '../../ports/http.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, firstLabel, parseGoDuration } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, noTokenAdvice, StatusError } from '../common/errors.ts';
+import { failed, failedWithoutToken, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   autopilotSchema,
@@ -19,36 +19,30 @@ import {
 } from './client.ts';
 import type { Indexes, RaftServer } from './client.ts';
 
-/** The server hides the cause from its clients. */
-const auditAdvice =
-  'Check the log of the pod for a failing audit device, such as a full disk: without a working one, every request fails';
-
 /** Classifies the error responses that mean the same in Vault and OpenBao. `store` is the name for messages. */
 export function classifyReadFailure(response: HttpResponse, node: AdminNode, store: string): ReadResult {
   const message = describeResponse(response, node);
   const isApiError = apiErrorOf(response) !== undefined;
+  const page = `docs/stores/${store.toLowerCase()}.md`;
+  // The steps that change a policy or a quota have not been run on a real OpenBao.
+  const isVault = store === 'Vault';
   switch (response.status) {
     case 400:
       return isApiError
-        ? failed('forbidden', `${message}. Use a renewable token`)
-        : failed('invalid', `${message}. Check spec.admin.scheme`);
+        ? failed('forbidden', message, { kind: 'TokenNotRenewable' })
+        : failed('invalid', message, { kind: 'NotHttp' });
     case 403:
-      if (node.token === undefined && isApiError) return failed('unauthorized', `${message}. ${noTokenAdvice}`);
-      return isUnknownToken(response)
-        ? failed('unauthorized', message)
-        : failed(
-            'forbidden',
-            `${message}. Add the paths in docs/stores/${store.toLowerCase()}.md to the policy of the token`,
-          );
+      if (node.token === undefined && isApiError) return failedWithoutToken(message);
+      if (isUnknownToken(response)) return failed('unauthorized', message);
+      return isVault
+        ? failed('forbidden', message, { kind: 'PolicyDenies', page })
+        : failed('forbidden', `${message}. The policy of the token may lack a path that ${page} lists`);
     case 429:
-      return failed(
-        'unreachable',
-        `${message}. Raise the rate limit quota, or exempt the paths that the operator reads`,
-      );
+      return failed('unreachable', message, isVault ? { kind: 'RateLimited' } : undefined);
     case 500:
       if (isRenewalDenied(response)) return failed('unauthorized', message);
       if (apiErrorOf(response) === 'internal error')
-        return { ...failed('unreachable', `${message}. ${auditAdvice}`), failsClients: true };
+        return { ...failed('unreachable', message, { kind: 'AuditMayFail' }), failsClients: true };
       return failed(isApiError ? 'unreachable' : 'invalid', message);
     case 501:
       return { kind: 'notClustered', message: `${store} is not initialized` };
@@ -58,7 +52,7 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
     case 503:
       return isSealed(response) ? failed('sealed', `${store} is sealed`) : failed('unreachable', message);
     default:
-      return failed('invalid', `${message}. This is not a response from ${store}: check spec.admin.port`);
+      return failed('invalid', `${message}. This is not a response from ${store}`, { kind: 'PortWrong' });
   }
 }
 

@@ -23,7 +23,7 @@ export function storageCheck(store: string) {
       ? { kind: 'notClustered', message: `${store} does not use Raft storage: ${storage}`, usesRaft: false }
       : failed(
           'unsupported',
-          `Raft as ha_storage is not supported. ${store} must keep its data in Raft, but ${storage}`,
+          `Raft as ha_storage is not supported. ${store} does not keep its data in Raft: ${storage}`,
         );
   };
 }

@@ -138,10 +138,9 @@ async function readStandby(node: AdminNode, nodeId: string | undefined): Promise
   const { members, responder } = await readForwardedListing(node);
   const self = nodeId === undefined ? await findStandby(node, members) : members.find(({ id }) => id === nodeId);
   if (!self)
-    return failed(
-      'unreachable',
-      members.every(({ address }) => firstLabel(address) === '') ? movedStandby : unlistedStandby,
-    );
+    return members.every(({ address }) => firstLabel(address) === '')
+      ? failed('unreachable', movedStandby)
+      : failed('unreachable', unlistedStandby, { kind: 'NodeIdNotSent' });
   const before = await readIndexes(node);
   const after = (await probeWrite(node, true)) ? await readIndexesAfterWrite(node, before) : before;
   return {
@@ -165,8 +164,7 @@ async function readForwardedListing(node: AdminNode): Promise<Listing> {
   return toListing((await query(node, call, configurationSchema)).parsed.data.config.servers);
 }
 
-const unlistedStandby =
-  'The active node does not list this standby. If it is a member, set enable_response_header_raft_node_id = true in Vault';
+const unlistedStandby = 'The active node does not list this standby';
 
 /** Vault reports such a standby as healthy, but sends its log to the old address. */
 const movedStandby =
@@ -192,8 +190,7 @@ async function findStandby(node: AdminNode, members: readonly Member[]): Promise
   const atAddress = parsed.nodes.filter(({ api_address }) => endpointOf(api_address)?.hostname === ip);
   const [entry, another] =
     atAddress.length === 1 ? atAddress : parsed.nodes.filter(({ hostname }) => hostname === node.pod);
-  if (another)
-    throw new InvalidResponse('several nodes match this pod. Set enable_response_header_raft_node_id = true in Vault');
+  if (another) throw new InvalidResponse('several nodes match this pod', { kind: 'NodeIdNotSent' });
   const own = entry && endpointOf(entry.cluster_address);
   return own ? members.find(({ address }) => endpointOf(address)?.host === own.host) : undefined;
 }

@@ -20,7 +20,7 @@ export function createWeaviateDriver(): StoreDriver {
       maxRequestLifetime: 15_000,
       leavesRecords: false,
       data: { kind: 'shards', removalEffect },
-      lacksRemoval: 'Weaviate has no endpoint to remove members while Sentry is enabled. Unset SENTRY_ENABLED.',
+      lacksRemoval: 'Weaviate has no endpoint to remove members while Sentry is enabled (SENTRY_ENABLED).',
     },
     read,
     recheck: recheckWith(digestsFromViews(read)),

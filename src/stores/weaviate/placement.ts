@@ -45,6 +45,7 @@ export async function readPlacement(leader: AdminNode, restApi: AdminNode): Prom
     return {
       kind: 'unknown',
       cause: describeError(error),
+      ...(error instanceof InvalidResponse && error.fact && { fact: error.fact }),
       ...(error instanceof KeyRejected && { isUnauthorized: true }),
     };
   }
@@ -94,15 +95,15 @@ async function get(restApi: AdminNode, path: string, expected: number): Promise<
     case expected:
       return body;
     case 401:
-      throw new KeyRejected('Weaviate requires a valid API key in spec.admin.restApi.apiKeySecretRef');
+      throw new KeyRejected('Weaviate requires a valid API key', { kind: 'ApiKeyRejected' });
     case 403:
-      throw new KeyRejected(
-        'the API key in spec.admin.restApi needs read_collections and read_replicate on all collections',
-      );
+      throw new KeyRejected('the API key does not have read_collections and read_replicate on all collections', {
+        kind: 'ApiKeyForbidden',
+      });
     case 501:
       throw new InvalidResponse('Weaviate reports it only with REPLICA_MOVEMENT_ENABLED=true');
     default:
-      throw new InvalidResponse(`the REST API returned HTTP ${status}; check spec.admin.restApi.port`);
+      throw new InvalidResponse(`the REST API returned HTTP ${status}`, { kind: 'RestApiPortWrong' });
   }
 }
 

@@ -41,21 +41,24 @@ function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResul
   const message = describeBasicAuthError(response, node);
   switch (response.status) {
     case 401:
-      return failed('unauthorized', `${message}. ${remedyFor(node)}`);
+      return unauthorized(message, node);
     case 500:
     case 502:
     case 503:
     case 504:
       return failed('unreachable', message);
     default:
-      return failed('invalid', `${message}. Set spec.admin.port to Weaviate’s CLUSTER_DATA_BIND_PORT`);
+      return failed('invalid', message, { kind: 'PortWrong', setting: 'Weaviate’s CLUSTER_DATA_BIND_PORT' });
   }
 }
 
-function remedyFor({ session }: AdminNode): string {
+function unauthorized(message: string, { session }: AdminNode): ReadResult {
+  const settings = ['CLUSTER_BASIC_AUTH_USERNAME', 'CLUSTER_BASIC_AUTH_PASSWORD'];
   return session
-    ? 'Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD'
-    : 'Weaviate’s cluster API requires authentication. Set spec.admin.passwordSecretRef, and spec.admin.username if the Secret has no username key';
+    ? failed('unauthorized', message, { kind: 'CredentialsDiffer', settings })
+    : failed('unauthorized', `${message}. Weaviate’s cluster API requires authentication`, {
+        kind: 'UsernameAndPasswordMissing',
+      });
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */

@@ -7,8 +7,9 @@ import { HttpError } from '../../../src/ports/http.ts';
 import { MessagingError } from '../../../src/ports/messaging.ts';
 import { requestTo } from '../../../src/stores/common/request.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
-import { describeFailure } from '../../../src/stores/nats/client.ts';
+import { observeFailure } from '../../../src/stores/nats/client.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
+import { advised } from '../../stores/advised.ts';
 import { FakeHttp } from '../../stores/fake-http.ts';
 import { pod, raftCluster } from '../fakes/objects.ts';
 import { respondSlowly } from '../fakes/slow-api.ts';
@@ -105,7 +106,7 @@ test.each([
     await connection?.request('subject', '').catch((error: unknown) => error),
   ];
   expect(errors).toMatchObject([{ code: 'timeout' }, { code: 'timeout' }]);
-  expect(errors.map(describeFailure)).toEqual([message, message]);
+  expect(errors.map((error) => advised(observeFailure(error)).message)).toEqual([message, message]);
 });
 
 test('slow reads block a removal with one message, however long they take', async () => {

@@ -13,6 +13,7 @@ import { requestTo } from '../../../src/stores/common/request.ts';
 import { ManualClock } from '../../kube/manual-clock.ts';
 import { testLog } from '../../kube/test-log.ts';
 import { HttpServer } from '../../ports/http-server.ts';
+import { advised } from '../../stores/advised.ts';
 import { FakeKube } from '../fakes/fake-kube.ts';
 import { FakeStore } from '../fakes/fake-store.ts';
 import { pod, raftCluster, secret } from '../fakes/objects.ts';
@@ -105,7 +106,7 @@ export class TlsStore {
       }),
     );
     this.#accesses.recordReadings(key, readings);
-    const results = readings.map(({ result }) => (result.kind === 'view' ? 'ok' : result.message));
+    const results = readings.map(({ result }) => (result.kind === 'view' ? 'ok' : advised(result).message));
     return { access, results, certificates: access.certificates.status ?? [] };
   }
 

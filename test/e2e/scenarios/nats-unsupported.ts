@@ -11,12 +11,12 @@ import type { StoreOptions } from '../harness/store.ts';
 
 export const natsWithoutJetStream = unsupported('JetStream is off', () => ({ jetStream: false }), {
   reason: 'NotClustered',
-  message: /JetStream is not enabled.*config\.jetstream\.enabled/,
+  message: /JetStream is not enabled, so NATS has no Raft group/,
 });
 
 export const natsWithoutClustering = unsupported('clustering is off', () => ({ clustered: false }), {
   reason: 'NotClustered',
-  message: /JetStream is not clustered.*config\.cluster\.enabled/,
+  message: /JetStream is not clustered.*NATS deletes the streams of such a server/,
 });
 
 export const natsWithJwt = unsupported('JWT accounts', () => ({ accounts: 'none', extraConfig: jwtSettings() }), {

@@ -36,7 +36,7 @@ export const rqliteRejoins = scenario(
     await raft.conditionIs('QuorumHealthy', {
       status: 'Unknown',
       reason: 'AdminUnauthorized',
-      message: /Check that the rqlite user has the password in the Secret/,
+      message: /Check that the user has the password in the Secret/,
     });
     await kube.apply([secretOf(secret, { rqlitePassword: user.password })]);
     await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);

@@ -26,9 +26,14 @@ const listFor = (target: Target, context: Context) =>
 
 describe('the commands that empty a member', () => {
   const plain = movable(stream('PLAIN', [4]));
-  const odd = (name: string) => movable(stream(name, [4], { immovable: { cause: 'it is odd', remedy: 'Move it.' } }));
+  const odd = (name: string) =>
+    movable(stream(name, [4], { immovable: { cause: 'it is odd', fact: { kind: 'UniqueTag' } as const } }));
   const command: UserCommand = { command: { kind: 'SetLimitsRetention', values: ['LOSSY'] }, user: 'its owner' };
-  const lossy = movable(stream('LOSSY', [4], { immovable: { cause: '', remedy: '', losesData: true, command } }));
+  const lossy = movable(
+    stream('LOSSY', [4], {
+      immovable: { cause: '', fact: { kind: 'InterestRetention' } as const, losesData: true, command },
+    }),
+  );
   const underWay = movable({ ...moving('M'), assigned: moving('M').members });
 
   test.each<[string, readonly ReplicaGroup[], boolean, readonly string[]]>([
@@ -77,7 +82,7 @@ describe('a scale-down that is blocked for room', () => {
   const filled = (...loads: readonly number[]) => loads.map((bytes, ordinal) => sized(`F${ordinal}`, [ordinal], bytes));
   const half = filled(50, 50, 50, 50);
   const [small, large] = [sized('A', [4], 15), sized('B', [4], 35)];
-  const immovable = { cause: 'it is odd', remedy: 'Move it.' };
+  const immovable = { cause: 'it is odd', fact: { kind: 'UniqueTag' } as const };
 
   function offer(
     groups: readonly ReplicaGroup[],

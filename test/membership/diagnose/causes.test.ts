@@ -86,3 +86,15 @@ test('the error of a pod is a quotation, and never a step', () => {
   expect(first?.state).toContainEqual({ text: message, source: 'pod db-0' });
   expect(first?.steps).toMatchObject([{ kind: 'LookAtPod', pods: ['db-0'], risk: 'Reads' }]);
 });
+
+test.each([
+  ['CaUnknown', ['EditSpec']],
+  ['PlainConnectionClosed', ['EditSpec', 'LookAtPod']],
+] as const)('the fact %s gives the steps %j, outside of the quotation', (kind, kinds) => {
+  const result = { ...failure('unreachable'), message: 'it failed', fact: { kind } };
+  const [first] = findingsAfter('comparison', (world) =>
+    ['db-0', 'db-1', 'db-2'].map((pod) => world.responds(pod, result)),
+  );
+  expect(first?.state).toContainEqual({ text: 'it failed', source: 'pod db-0' });
+  expect(first?.steps?.map((each) => each.kind)).toEqual(kinds);
+});

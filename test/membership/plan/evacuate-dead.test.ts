@@ -74,6 +74,11 @@ describe('a dead member with replicas', () => {
       (w) => Object.assign(w, { memory: { ...w.memory, quietUntil: w.monotonic + 9000 } }),
       /Waiting Queued/,
     ],
+    [
+      'while an account has no user',
+      (w) => listing(w, [orders], { hidden: { ...unlisted, fact: { kind: 'AccountUserMissing' } } }),
+      /Blocked .*account APP\. Add a user of that account to the Secret of \S+ Nothing is moved/,
+    ],
     ['on an unsupported server', (w) => w.responds('arc-1', { unsupported: 'Too old.' }), /StoreUnsupported: Too old/],
     [
       'beside a pod that cannot be read',
@@ -105,20 +110,22 @@ describe('each evacuation check', () => {
       'allMovable',
       (w) =>
         listing(w, [
-          movable({ ...orders, immovable: { cause: 'it is odd', remedy: 'Move it.' } }),
-          stream('OTHER', [4], { immovable: { cause: 'it is new', remedy: '' } }),
-          stream('ELSEWHERE', [0], { immovable: { cause: 'it is odd', remedy: '' } }),
+          movable({ ...orders, immovable: { cause: 'it is odd', fact: { kind: 'UniqueTag' } as const } }),
+          stream('OTHER', [4], { immovable: { cause: 'it is new', fact: { kind: 'UniqueTag' } as const } }),
+          stream('ELSEWHERE', [0], { immovable: { cause: 'it is odd', fact: { kind: 'UniqueTag' } as const } }),
         ]),
-      /Blocked .*Cannot move APP\/ORDERS: it is odd\. Move it\. As its owner, run `nats request \S+\.APP\/ORDERS' '{"peer":"arc-4"}'`\./,
+      /Blocked .*Cannot move APP\/ORDERS: it is odd\. Move each stream yourself\. As its owner, run `nats request \S+\.APP\/ORDERS' '{"peer":"arc-4"}'`\./,
     ],
     [
       'allMovable',
       (w) =>
         listing(w, [
-          { ...orders, immovable: { cause: 'it is odd', remedy: 'Move each stream yourself.' } },
-          stream('OTHER', [0, 1, 4], { immovable: { cause: 'it loses data', remedy: 'Change it.', losesData: true } }),
+          { ...orders, immovable: { cause: 'it is odd', fact: { kind: 'UniqueTag' } as const } },
+          stream('OTHER', [0, 1, 4], {
+            immovable: { cause: 'it loses data', fact: { kind: 'InterestRetention' } as const, losesData: true },
+          }),
         ]),
-      /Blocked .*Cannot move \S*OTHER: it loses data\. Change it\./,
+      /Blocked .*Cannot move \S*OTHER: it loses data\. Set the retention to limits meanwhile\./,
     ],
     [
       'receiverAvailable',

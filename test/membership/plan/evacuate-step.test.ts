@@ -67,7 +67,10 @@ describe('a planned step down', () => {
     ['the member listed nothing', (w) => listing(w, [], { hidden: ['R1'], silent: [4] }), /Waits: .*arc-4 to be live/],
     [
       'a stream that a user must move has too many replicas for that',
-      (w) => listing(w, [stream('R5', [0, 1, 2, 3, 4], { immovable: { cause: 'it is odd', remedy: 'Move it.' } })]),
+      (w) =>
+        listing(w, [
+          stream('R5', [0, 1, 2, 3, 4], { immovable: { cause: 'it is odd', fact: { kind: 'UniqueTag' } as const } }),
+        ]),
       /Blocked: .*Lower their replicas/,
     ],
     ['a stream has five replicas', (w) => listing(w, [stream('R5', [0, 1, 2, 3, 4])]), /Blocked: .*replicas of R5/],

@@ -13,7 +13,8 @@ function conditions(world: Cluster, ...types: readonly string[]) {
 
 describe('while one member runs a version that allows no removal', () => {
   const view = { version: '2.10.27', replicas: { count: 0, isCurrent: true, canEvacuate: false } };
-  const old = (replicas: number) => natsCluster(replicas).responds('arc-1', { ...view, cannotRemove: 'Too old.' });
+  const old = (replicas: number) =>
+    natsCluster(replicas).responds('arc-1', { ...view, cannotRemove: { message: 'Too old.' } });
 
   test.each(['Observe', 'Automatic'] as const)('a healthy cluster is Ready in %s mode', (mode) =>
     expect(conditions(old(5).spec({ removal: { mode } }), 'Ready', 'Stalled')).toEqual([

@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
 import { classifyRead, mayHoldUnpublished } from '../../../src/stores/arc/read.ts';
+import { advised } from '../advised.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { clusterBody, followerBody, zeroTime } from './cluster-body.ts';
 
@@ -129,7 +130,7 @@ describe('an error response', () => {
     ['success of another kind', 201, clusterBody(), 'invalid', /201/],
     ['too many requests', 429, '', 'invalid', /429/],
   ])('%s', (_, status, body, failure, message) =>
-    expect(classifyRead(httpResponse(status, body))).toEqual({
+    expect(advised(classifyRead(httpResponse(status, body)))).toEqual({
       kind: 'failed',
       failure,
       message: expect.stringMatching(message),

@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpErrorCode } from '../../../src/ports/http.ts';
 import { classifyReadError, excerpt } from '../../../src/stores/common/errors.ts';
+import { advised } from '../advised.ts';
 
 describe('no response', () => {
   test.each<[HttpErrorCode, string]>([
@@ -14,14 +15,19 @@ describe('no response', () => {
     ['timeout', 'timeout'],
     ['tls', 'tls'],
     ['tooLarge', 'invalid'],
-    ['protocol', 'invalid'],
   ])('%s: %s', (code, failure) =>
     expect(classifyReadError(new HttpError(code, 'why'))).toEqual({ kind: 'failed', failure, message: 'why' }),
   );
 
+  test('a response that is not HTTP is invalid', () =>
+    expect(classifyReadError(new HttpError('protocol', 'why'))).toMatchObject({
+      failure: 'invalid',
+      fact: { kind: 'NotHttp' },
+    }));
+
   test('a reset connection mentions a service mesh as a possible cause', () => {
     const result = classifyReadError(new HttpError('reset', 'The connection broke'));
-    expect(result).toMatchObject({
+    expect(advised(result)).toMatchObject({
       failure: 'unreachable',
       message: expect.stringMatching(/^The connection broke\. .* service mesh .* mTLS$/),
     });

@@ -124,7 +124,7 @@ describe('decoded responses', () => {
   const MiB = 1_048_576;
   const body = new Uint8Array(MiB);
   const ofSize = (bytes: number) => [{ name: 'x'.repeat(bytes) }, { name: null }];
-  const refusal = 'the responses being evaluated exceed the limit of 2 MiB. If this lasts, raise the memory limit';
+  const refusal = 'the responses being evaluated exceed their share of the memory limit (2 MiB)';
   const keeping = (bytes: number) => async (keep: Keep) => keep(ofSize(bytes), body);
 
   test('share one limit until their read ends, and leave room for small ones', async () => {

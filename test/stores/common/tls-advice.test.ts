@@ -6,6 +6,7 @@ import type { TlsOptions } from '../../../src/ports/http.ts';
 import { classifyReadError } from '../../../src/stores/common/errors.ts';
 import { HttpServer } from '../../ports/http-server.ts';
 import { certificate, selfSigned } from '../../ports/self-signed.ts';
+import { advised } from '../advised.ts';
 
 const ca = selfSigned({ commonName: 'ca' });
 const name = 'etcd.example.test';
@@ -23,7 +24,7 @@ async function messageOf(scheme: string, tls: TlsOptions, serverTls: ServerOptio
     .catch(classifyReadError);
   await client.close();
   await server.stop();
-  return 'message' in result ? result.message : 'no error';
+  return 'message' in result ? advised(result).message : 'no error';
 }
 
 test.each<[string, string, string, TlsOptions, ServerOptions | undefined]>([

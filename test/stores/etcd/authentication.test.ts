@@ -113,7 +113,7 @@ describe('a user with a password', () => {
     expect(await driver.read(nodeOf(etcdWith(wrong, 'old.1'), { session }))).toMatchObject({
       kind: 'failed',
       failure: 'unauthorized',
-      message: expect.stringContaining('spec.admin.username'),
+      fact: { kind: 'PasswordRejected' },
     });
   });
 

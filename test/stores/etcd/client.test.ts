@@ -35,12 +35,13 @@ test.each([
   expect(classifyRemoval(httpResponse(status, page), '1f', nodeOf())).toMatchObject({ kind });
 });
 
-test('the message for a port without HTTP/1.1 names the flag that may have moved the gateway', async () => {
+test('a port without HTTP/1.1 may serve only gRPC', async () => {
   const etcd = new FakeEtcd(() => new HttpError('protocol', 'it does not speak HTTP'));
   expect(await driver.read(nodeOf(etcd))).toEqual({
     kind: 'failed',
     failure: 'invalid',
-    message: 'it does not speak HTTP. If etcd has --listen-client-http-urls, set spec.admin.port to that port',
+    message: 'it does not speak HTTP',
+    fact: { kind: 'PortMayBeGrpcOnly' },
   });
 });
 

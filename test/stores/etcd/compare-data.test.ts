@@ -60,9 +60,10 @@ test.each([
 const timeout = new HttpError('timeout', 'timed out');
 
 test.each([
-  [timeout, 'timed out. A large database may need a longer spec.admin.requestTimeout'],
-  [new ShortOfCpu('short of CPU', timeout), 'short of CPU'],
-])('a timeout is blamed on the database only if the operator had CPU to spare: %s', async (error, cause) => {
+  [timeout, { kind: 'ComparisonTimedOut' }],
+  [new ShortOfCpu('short of CPU', timeout), undefined],
+  [new HttpError('refused', 'cannot connect'), undefined],
+])('a timeout is blamed on the database only if the operator had CPU to spare: %s', async (error, fact) => {
   const matches = await compareData(nodeOf(new Member(hash(7))), [nodeOf(new ScriptedHttp(error))]);
-  expect(matches).toEqual([{ kind: 'failed', cause, isForbidden: false }]);
+  expect(matches).toEqual([{ kind: 'failed', cause: error.message, fact, isForbidden: false }]);
 });

@@ -4,6 +4,7 @@ import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
+import { advised } from '../advised.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
 import { FakeEtcd, type Handler } from './fake-etcd.ts';
@@ -155,7 +156,7 @@ describe('no view', () => {
   const empty = httpResponse(400, { code: 3, message: 'etcdserver: user name is empty' });
   const broken = { code: 14, message: 'connection error: desc = "transport: write tcp: broken pipe"' };
   test.each<[string, HttpResponse | Error, string, RegExp]>([
-    ['authentication is required', empty, 'unauthorized', /set spec\.admin\.passwordSecretRef$/],
+    ['authentication is required', empty, 'unauthorized', /Set spec\.admin\.passwordSecretRef$/],
     [
       'the gateway is disabled',
       httpResponse(404, '404 page not found\n'),
@@ -177,6 +178,12 @@ describe('no view', () => {
       'tls',
       /the clientAuth usage.*--trusted-ca-file/,
     ],
+    [
+      'the host is not allowed',
+      httpResponse(421, '\netcd received your request, but the Host header was unrecognized.\n'),
+      'invalid',
+      /--host-whitelist$/,
+    ],
     ['a proxy has no upstream', httpResponse(503, '<html>no healthy upstream'), 'unreachable', /^HTTP 503: <html>/],
     ['it hangs', new HttpError('timeout', 'no response in time'), 'timeout', /^no response in time$/],
     ['it is another program', httpResponse(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
@@ -184,11 +191,15 @@ describe('no view', () => {
       'it is etcd 3.4',
       httpResponse(200, { ...healthy, version: '3.4.37' }),
       'unsupported',
-      /^etcd 3\.4\.37 is not supported\. Upgrade to 3\.5/,
+      /^etcd 3\.4\.37 is not supported\. .*upgrade to 3\.5/,
     ],
-    ['it names no version', httpResponse(200, { ...healthy, version: 'x' }), 'unsupported', /not supported/],
+    ['it names no version', httpResponse(200, { ...healthy, version: 'x' }), 'unsupported', /not supported$/],
   ])('when %s', async (_, response, failure, message) =>
-    expect(await read(() => response)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
+    expect(advised(await read(() => response))).toEqual({
+      kind: 'failed',
+      failure,
+      message: expect.stringMatching(message),
+    }),
   );
 
   test.each([
@@ -199,7 +210,7 @@ describe('no view', () => {
     ['responses from two members', { status: { header: { ...header, member_id: '2' } } }, /several members respond/],
     ['responses from two clusters', { status: { header: { ...header, cluster_id: '2' } } }, /load-balancing proxy/],
   ])('of %s', async (_, given, message) =>
-    expect(await read(follower(given))).toEqual({
+    expect(advised(await read(follower(given)))).toEqual({
       kind: 'failed',
       failure: 'invalid',
       message: expect.stringMatching(message),

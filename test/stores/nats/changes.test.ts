@@ -69,7 +69,7 @@ describe.each([
     const replay = new Replay(scenario);
     expect(await driver[method]?.(replay.node('nats-0', { user: null }), dead, always)).toEqual({
       kind: refused,
-      message: expect.stringContaining('spec.admin.passwordSecretRef'),
+      message: expect.stringContaining('no user of the system account'),
     });
     expect(replay.events).toEqual([]);
   });
@@ -111,10 +111,8 @@ describe('a removal', () => {
     [new MessagingError('timeout', 'a slow login'), notSent],
     [new TypeError('a defect'), notSent],
     [new MessagingError('tls', 'a failed handshake'), rejected('not sent: a failed handshake')],
-    [new MessagingError('tls', 'required TLS', 'mayRequireTls'), rejected('Set spec.admin.nats.tls to Enabled')],
-    [new MessagingError('tls', 'no TLS', 'notTls'), rejected('Set spec.admin.nats.tls to Disabled')],
-    [new MessagingError('tls', 'another CA', 'unknownCa'), rejected('Set spec.admin.caSecretRef')],
-    [new MessagingError('closed', 'no greeting', 'mayRequireTls'), rejected('tls to HandshakeFirst')],
+    [new MessagingError('tls', 'required TLS', 'mayRequireTls'), rejected('required TLS')],
+    [new MessagingError('closed', 'no greeting', 'mayRequireTls'), rejected('no greeting')],
   ])('whose connection fails with %s', async (error, response) =>
     expect(await remove(new Replay('removal').onLogin(() => error))).toEqual(response),
   );

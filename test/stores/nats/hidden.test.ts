@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
+import type { DriverFact } from '../../../src/membership/model/driver-fact.ts';
 import type { HiddenGroups } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import { MessagingError } from '../../../src/ports/messaging.ts';
@@ -17,11 +18,16 @@ async function hiddenIn(nodes: readonly AdminNode[]): Promise<HiddenGroups> {
 
 const stopped = () => new Replay('nats-3 stopped');
 
-function cannotList(account: string, text: string) {
+function cannotList(account: string, text: string, fact: DriverFact['kind'] | null = 'AccountUserMissing') {
   const cause = new RegExp(
-    `^the streams of account ${RegExp.escape(account)} cannot be listed: .*${RegExp.escape(text)}.*spec\\.admin\\.nats\\.accountUsersSecretRef$`,
+    `^the streams of account ${RegExp.escape(account)} cannot be listed: .*${RegExp.escape(text)}`,
   );
-  return { kind: 'unknown', cause: expect.stringMatching(cause), isUnauthorized: true };
+  return {
+    kind: 'unknown',
+    cause: expect.stringMatching(cause),
+    isUnauthorized: true,
+    ...(fact && { fact: { kind: fact } }),
+  };
 }
 
 /** A failure that may be transient. */
@@ -51,7 +57,7 @@ describe.each(versions)('recorded on %s', (version) => {
 
   test('an account keeps its streams when JetStream is disabled for it', async () =>
     expect(await hiddenIn(new Replay('JetStream disabled for OTHER', version).nodes())).toEqual(
-      cannotList('OTHER', 'JetStream is disabled'),
+      cannotList('OTHER', 'JetStream is disabled', null),
     ));
 });
 
@@ -63,14 +69,14 @@ describe('an account cannot be listed', () => {
 
   test('if the Secret is missing', async () => {
     const nodes = stopped().nodes({ accountUsers: [], accountUsersProblem: 'Secret users does not exist.' });
-    expect(await hiddenIn(nodes)).toEqual(cannotList('APP', 'Secret users does not exist.'));
+    expect(await hiddenIn(nodes)).toEqual(cannotList('APP', 'Secret users does not exist', 'AccountUsersUnusable'));
   });
 
   test('if its user is rejected', async () => {
     const replay = stopped().onLogin((user) =>
       user === 'other' ? new MessagingError('unauthorized', 'no') : undefined,
     );
-    expect(await hiddenIn(replay.nodes())).toEqual(cannotList('OTHER', 'no. A user of that account'));
+    expect(await hiddenIn(replay.nodes())).toEqual(cannotList('OTHER', 'no', 'AccountUserRefused'));
   });
 
   test('for now if its user was too slow, although another user is rejected', async () => {
@@ -84,7 +90,7 @@ describe('an account cannot be listed', () => {
   test('if its user lacks a permission', async () => {
     const refusal = new MessagingError('forbidden', 'may not publish');
     const replay = stopped().onRequest(subjects.streamNames, (user) => (user === 'other' ? refusal : undefined));
-    expect(await hiddenIn(replay.nodes())).toEqual(cannotList('OTHER', 'may not publish'));
+    expect(await hiddenIn(replay.nodes())).toEqual(cannotList('OTHER', 'may not publish', 'AccountUserRefused'));
   });
 
   test.each([
@@ -102,7 +108,7 @@ describe('an account cannot be listed', () => {
   test('anonymously, with the remedy for the client port', async () => {
     const replay = new Replay('anonymous, with unique_tag');
     replay.onLogin(() => new MessagingError('tls', 'the server requires TLS', 'mayRequireTls'));
-    expect(await hiddenIn(replay.nodes({ accountUsers: [] }))).toEqual(cannotList('$G', 'nats.tls to Enabled'));
+    expect(await hiddenIn(replay.nodes({ accountUsers: [] }))).toEqual(cannotList('$G', '', 'ClientPortUsesTls'));
   });
 
   test('by an anonymous client of another account', async () => {

@@ -63,7 +63,7 @@ describe('a stream', () => {
   ])('is not moved with %j %j', async (name, value, cause) =>
     expect((await groupOf(withSetting(name, value)))?.immovable).toEqual({
       cause: expect.stringContaining(cause),
-      remedy: 'Stop the publishers, and move each stream yourself.',
+      fact: { kind: 'SettingUnverified' },
     }),
   );
 

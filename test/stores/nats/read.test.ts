@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ReadResult, View } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
+import { advised } from '../advised.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { driver, ids, Replay, versions } from './recordings.ts';
 
@@ -73,14 +74,14 @@ describe.each(versions)('recorded on %s', (version) => {
     expect(await viewOf(replay('lame duck'))).toMatchObject({ name: 'nats-1', replicas: { isCurrent: false } }));
 
   test.each([
-    ['without JetStream', /^JetStream is not enabled.*config\.jetstream\.enabled/],
-    ['without clustering', /^JetStream is not clustered.*config\.cluster\.enabled/],
-  ])('a server %s names the chart value', async (scenario, message) =>
-    expect(await read(replay(scenario))).toEqual({
-      kind: 'notClustered',
-      usesRaft: false,
-      message: expect.stringMatching(message),
-    }),
+    ['without JetStream', 'JetStream is not enabled, so NATS has no Raft group'],
+    [
+      'without clustering',
+      'JetStream is not clustered, so NATS has no Raft group. ' +
+        'NATS deletes the streams of such a server when it is restarted with clustering',
+    ],
+  ])('a server %s gets no advice to change that', async (scenario, message) =>
+    expect(advised(await read(replay(scenario)))).toEqual({ kind: 'notClustered', usesRaft: false, message }),
   );
 
   test.each([['removed while running', 'removed', 'was removed from the cluster, or because its storage is full']])(
@@ -253,7 +254,7 @@ test.each([
   ['/raftz', httpResponse(503, 'no healthy upstream'), 'unreachable', 'proxy'],
   ['/jsz', new HttpError('timeout', 'timed out'), 'timeout', 'timed out'],
 ])('a failure of %s is classified (%#)', async (path, response, kind, text) =>
-  expect(await read(new Replay('leader').onGet(path, response))).toEqual(failure(kind, text)),
+  expect(advised(await read(new Replay('leader').onGet(path, response)))).toEqual(failure(kind, text)),
 );
 
 test.each<[string, string | undefined, (replay: Replay) => Replay]>([

@@ -5,6 +5,7 @@ import { plainShell } from '../../../src/api/advice/commands/builder.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
 import { readReplicas } from '../../../src/stores/nats/replicas.ts';
+import { advised } from '../advised.ts';
 import { allVersions, driver, ids, Replay } from './recordings.ts';
 
 async function viewOf(replay: Replay) {
@@ -75,7 +76,10 @@ test.each([
   ['2.14.0', undefined],
 ])('removals on %s: %s', async (version, remedy) => {
   const { cannotRemove, unsupported } = await viewOf(new Replay('leader').set('/varz', 'version', version));
-  expect([cannotRemove, unsupported]).toEqual([remedy && expect.stringContaining(remedy), undefined]);
+  expect([cannotRemove && advised(cannotRemove).message, unsupported]).toEqual([
+    remedy && expect.stringContaining(remedy),
+    undefined,
+  ]);
 });
 
 describe.each(['2.10.27', '2.11.17', '2.12.15'] as const)('a server on %s that passes its health check', (version) => {

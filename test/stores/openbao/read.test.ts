@@ -4,6 +4,7 @@ import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createOpenBaoDriver } from '../../../src/stores/openbao/driver.ts';
+import { advised } from '../advised.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { at, ledBy, listing, nodeOf, type Script, standby } from './fake-openbao.ts';
 import { responseOf } from './recordings.ts';
@@ -214,13 +215,13 @@ describe('no view', () => {
       'a standby does not know it',
       { [raft]: httpResponse(307, '') },
       'unauthorized',
-      /disable_standby_reads is off\. For Vault, set spec\.store\.type to Vault$/,
+      /disable_standby_reads\. .* If the store is Vault, set spec\.store\.type to Vault$/,
     ],
     [
       'its policy lacks a path',
       { [raft]: responseOf('30b-auth-without-forwarding, active withoutPermission', raft) },
       'forbidden',
-      /permission denied\. Add the paths/,
+      /permission denied\. The policy of the token may lack a path that \S+openbao\.md lists$/,
     ],
     [
       'it cannot be renewed',
@@ -232,7 +233,7 @@ describe('no view', () => {
       'it requires TLS',
       { 'sys/health': responseOf('31-https, plainHttp', raft) },
       'invalid',
-      /HTTPS server\. Check spec\.admin\.scheme$/,
+      /HTTPS server\. Check spec\.admin\.scheme /,
     ],
     [
       'it has lost its leader',
@@ -248,8 +249,9 @@ describe('no view', () => {
       /^OpenBao is sealed/,
     ],
     ['a proxy gets an invalid response', { 'sys/health': httpResponse(502, '') }, 'unreachable', /^HTTP 502$/],
+    ['a quota limits it', { [raft]: httpResponse(429, '') }, 'unreachable', /^HTTP 429$/],
     ['a proxy times out', { 'sys/health': httpResponse(504, '') }, 'unreachable', /^HTTP 504$/],
-    ['another program has the port', { 'sys/health': httpResponse(404, '') }, 'invalid', /check spec\.admin\.port$/],
+    ['another program has the port', { 'sys/health': httpResponse(404, '') }, 'invalid', /Check spec\.admin\.port$/],
     ['it hangs', { 'sys/health': new HttpError('timeout', 'late') }, 'timeout', /^late$/],
     [
       'a write fails for no reason of its own',
@@ -266,7 +268,11 @@ describe('no view', () => {
     ['it lists a member twice', { [raft]: twice() }, 'invalid', /lists an ID twice/],
   ];
   test.each(cases)('when %s', async (_, script, failure, message) =>
-    expect(await read(script)).toMatchObject({ kind: 'failed', failure, message: expect.stringMatching(message) }),
+    expect(advised(await read(script))).toMatchObject({
+      kind: 'failed',
+      failure,
+      message: expect.stringMatching(message),
+    }),
   );
 
   test('when OpenBao is not initialized', async () =>

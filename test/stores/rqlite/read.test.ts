@@ -4,6 +4,7 @@ import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createRqliteDriver } from '../../../src/stores/rqlite/driver.ts';
+import { advised } from '../advised.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { own } from './own.ts';
@@ -174,7 +175,7 @@ describe('no view', () => {
   const plain = recordingOf('31-https, plainHttpToHttpsPort').response;
   test.each<[string, HttpResponse | Error, string, RegExp]>([
     ['it is starting', closed, 'unreachable', /^rqlite is still starting/],
-    ['authentication is required', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef$/],
+    ['authentication is required', unauthorized, 'unauthorized', /^HTTP 401\. .*spec\.admin\.passwordSecretRef, and /],
     ['it requires TLS', plain, 'invalid', /server\. Set spec\.admin\.scheme to HTTPS$/],
     ['it refuses for another reason', own(400, 'no'), 'invalid', /^HTTP 400: no$/],
     ['it is shutting down', own(500, 'store stats: raft is already shutdown\n'), 'unreachable', /raft is already/],
@@ -187,18 +188,18 @@ describe('no view', () => {
     ],
     ['a proxy gets an invalid response', httpResponse(502, ''), 'unreachable', /^HTTP 502\. /],
     ['a proxy times out', httpResponse(504, ''), 'unreachable', /^HTTP 504\. /],
-    ['the port belongs to another program', httpResponse(404, 'not here'), 'invalid', /check spec\.admin\.port$/],
+    ['the port belongs to another program', httpResponse(404, 'not here'), 'invalid', /Check spec\.admin\.port$/],
     ['it hangs', new HttpError('timeout', 'no response in time'), 'timeout', /^no response in time$/],
     ['it requires a client certificate', new HttpError('tls', 'certificate required'), 'tls', /^certificate required$/],
     ['it is another program', httpResponse(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
   ])('when %s', async (_, response, failure, message) =>
-    expect(await read(response)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
+    expect(advised(await read(response))).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
 
   test('when the password is wrong, without the username, which may come from any key of a Secret', async () =>
-    expect(await read(unauthorized, { session })).toMatchObject({
+    expect(advised(await read(unauthorized, { session }))).toMatchObject({
       failure: 'unauthorized',
-      message: expect.stringMatching(/^HTTP 401\. Check that the rqlite user has .* the status permission$/),
+      message: expect.stringMatching(/^HTTP 401\. Check that the user has .* the status permission$/),
     }));
 
   test('and secrets that the response echoes are redacted', async () => {

@@ -41,7 +41,7 @@ describe.each(['Vault', 'OpenBao'] as const)('%s', (store) => {
       await drivers[store].read(nodeOf({ ...active, [paths.configuration]: errors(500, 'internal error') })),
     ).toMatchObject({
       failure: 'unreachable',
-      message: expect.stringContaining('audit device'),
+      fact: { kind: 'AuditMayFail' },
       failsClients: true,
     }));
 });
@@ -56,6 +56,7 @@ test.each([
   const { token: _, ...node } = nodeOf({ ...active, [paths.configuration]: denied, '/apicluster': denied });
   expect(await drivers[store].read(node)).toMatchObject({
     failure: 'unauthorized',
-    message: expect.stringContaining('No token is configured. Set spec.admin.tokenSecretRef'),
+    message: expect.stringContaining('No token is configured'),
+    fact: { kind: 'TokenMissing' },
   });
 });

@@ -7,6 +7,7 @@ import type { HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { login } from '../../../src/stores/vault-api/driver.ts';
 import { leaksIn } from '../../e2e/harness/leaks.ts';
+import { advised } from '../advised.ts';
 import { nodeOf } from '../openbao/fake-openbao.ts';
 import { readRecordings } from '../recorded.ts';
 import { httpResponse, ScriptedHttp } from '../scripted-http.ts';
@@ -30,7 +31,7 @@ function recordedBy(version: string): (name: string) => HttpResponse {
   };
 }
 
-const logIn = async (response: HttpResponse | Error) => login.logIn(nodeWith(response), request);
+const logIn = async (response: HttpResponse | Error) => advised(await login.logIn(nodeWith(response), request));
 const failure = (kind: string, text: string) => ({
   kind: 'failed',
   failure: kind,
@@ -71,7 +72,7 @@ describe.each(stores.Vault.versions.recordings)('Vault %s', (version) => {
     ['jwt, expired', 'unauthorized', 'token is expired'],
     ['jwt, no such role', 'unauthorized', `could not be found. ${checkRole}`],
     ['jwt, no such mount', 'unauthorized', checkMount],
-    ['batch', 'forbidden', 'Set its token_type to service'],
+    ['batch', 'forbidden', 'with token_type batch'],
     ['jwt, standby, not forwarded', 'unreachable', 'HTTP 307'],
     ['no quorum, at once', 'unreachable', 'leadership lost'],
     ['no quorum, later', 'unreachable', 'local node not active'],

@@ -4,6 +4,7 @@ import type { View } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { AdminNode } from '../../../src/stores/common/driver.ts';
 import { createVaultDriver } from '../../../src/stores/vault/driver.ts';
+import { advised } from '../advised.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { nodeOf, paths, type Script, versions } from './recordings.ts';
 
@@ -137,7 +138,7 @@ describe.each(versions)('Vault %s', (version, recorded) => {
       ['none matches', sharedAddress('node-a', 'node-b'), 'unreachable'],
       ['its address is not listed', sharedAddress('a', 'b', 'c', 'vault-1'), 'unreachable'],
     ])('is not guessed if %s', async (_, haStatus, failure) =>
-      expect(await driver.read(nodeOf({ ...recorded.standby(), [paths.haStatus]: haStatus }))).toMatchObject({
+      expect(advised(await driver.read(nodeOf({ ...recorded.standby(), [paths.haStatus]: haStatus })))).toMatchObject({
         failure,
         message: expect.stringContaining('enable_response_header_raft_node_id = true'),
       }),
@@ -246,7 +247,7 @@ describe.each(versions)('Vault %s', (version, recorded) => {
     ['it is a batch token', paths.renew, 'token-life, renew batch', 'forbidden', /Use a renewable token/],
     ['it is the root token', paths.renew, 'token-life, root token', 'forbidden', /Use a renewable token/],
   ])('a node gives no view if %s', async (_, path, name, failure, message) =>
-    expect(await driver.read(nodeOf({ ...recorded.standby(), [path]: recorded.of(name) }))).toMatchObject({
+    expect(advised(await driver.read(nodeOf({ ...recorded.standby(), [path]: recorded.of(name) })))).toMatchObject({
       kind: 'failed',
       failure,
       message: expect.stringMatching(message),

@@ -67,7 +67,7 @@ test.each<[string, Responses, RegExp]>([
   ['replica movement is disabled', { [shardsOf('*')]: httpResponse(501, '') }, /REPLICA_MOVEMENT_ENABLED=true/],
   ['the key may not see all shards', { [shardsOf('*')]: httpResponse(403, '') }, /read_replicate/],
   ['the key may not see all collections', { '/v1/schema/*': httpResponse(403, '') }, /read_collections/],
-  ['another server has the port', { '/v1/schema': httpResponse(404, '') }, /HTTP 404.*spec\.admin\.restApi\.port/],
+  ['another server has the port', { '/v1/schema': httpResponse(404, '') }, /REST API returned HTTP 404$/],
   ['the schema has no collections field', { '/v1/schema': httpResponse(200, {}) }, /classes/],
   ['one collection fails', { [shardsOf('team%3ANote')]: httpResponse(500, '') }, /HTTP 500/],
   ['the connection fails', { '/v1/schema': new HttpError('timeout', 'timed out') }, /^timed out$/],
@@ -78,7 +78,7 @@ test.each<[string, Responses, RegExp]>([
 test.each([401, 403])('reports HTTP %d as rejected credentials, so that the Secret is read again', async (status) =>
   expect((await read({ [shardsOf('*')]: httpResponse(status, 'key') }, 'key')).placement).toMatchObject({
     isUnauthorized: true,
-    cause: expect.stringContaining('spec.admin.restApi'),
+    fact: { kind: status === 401 ? 'ApiKeyRejected' : 'ApiKeyForbidden' },
   }),
 );
 

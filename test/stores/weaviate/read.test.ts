@@ -4,6 +4,7 @@ import type { ReadResult } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { createWeaviateDriver } from '../../../src/stores/weaviate/driver.ts';
+import { advised } from '../advised.ts';
 import { nodeOf, session } from '../node-with-user.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { recordingOf, recordings } from './recordings.ts';
@@ -117,17 +118,17 @@ describe('no view', () => {
     ['it hangs', new HttpError('timeout', 'no response in time'), 'timeout', /^no response in time$/],
     ['it is another program', httpResponse(200, '<html>'), 'invalid', /not valid UTF-8 JSON/],
   ])('when %s', async (_what, response, failure, message) =>
-    expect(await read(response)).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
+    expect(advised(await read(response))).toEqual({ kind: 'failed', failure, message: expect.stringMatching(message) }),
   );
 
   test('when the password is wrong, and nothing of the Secret is shown', async () => {
-    expect(await read(unauthorized, { session })).toMatchObject({
+    expect(advised(await read(unauthorized, { session }))).toMatchObject({
       failure: 'unauthorized',
       message: expect.stringMatching(/^HTTP 401\. Check that the credentials match CLUSTER_BASIC_AUTH_USERNAME/),
     });
     const pair = Buffer.from('operator:pass word').toString('base64');
     const repeated = await read(httpResponse(400, `Basic ${pair}, operator, pass word`), { session });
-    expect(repeated).toMatchObject({ message: expect.stringMatching(/^HTTP 400: Basic \*\*\*, \*\*\*, \*\*\*\./) });
+    expect(repeated).toMatchObject({ message: expect.stringMatching(/^HTTP 400: Basic \*\*\*, \*\*\*, \*\*\*$/) });
   });
 
   test.each([

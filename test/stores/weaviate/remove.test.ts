@@ -114,7 +114,7 @@ test.each([
 test('the remedy is named if removal is unsupported', () => {
   const { lacksRemoval } = driver.traits;
   expect(cannotRemoveMessages.unsupported(driver.traits)).toBe(lacksRemoval);
-  expect(lacksRemoval).toMatch(/Unset SENTRY_ENABLED/);
+  expect(lacksRemoval).toMatch(/SENTRY_ENABLED/);
   const { lacksRemoval: _, ...others } = driver.traits;
   expect(cannotRemoveMessages.unsupported(others)).toMatch(/upgrade the store/);
 });

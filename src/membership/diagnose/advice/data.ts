@@ -11,6 +11,7 @@ import type { DataInputs } from '../../data/data-policy.ts';
 import { nounOf } from '../../data/evacuation-checks.ts';
 import type { DataSymptom } from '../../model/symptoms.ts';
 import type { UserCommand } from '../../model/user-command.ts';
+import { adviceOnFact } from './driver-facts.ts';
 import { inWords } from './in-words.ts';
 import { scaleTo } from '../pods/scale-command.ts';
 import type { AdviceTable } from './table.ts';
@@ -82,11 +83,8 @@ export const dataAdvice: AdviceTable<DataSymptom> = {
       cluster,
       'Or scale down by one pod at a time, which lets you spread the replicas with single moves',
     ),
-  GroupNeedsUser: ({ remedy, move }, { context: { settings } }) =>
-    sentences(
-      remedy !== undefined && step({ kind: 'MoveReplicas', namespace: settings.namespace }, { lead: remedy, tail: '' }),
-      move && byHand(move),
-    ),
+  GroupNeedsUser: ({ fact, move }, { context: { settings } }) =>
+    sentences(fact && adviceOnFact(fact, settings.namespace), move && byHand(move)),
   // A status message has room for one command, so it refers to the plugin for the rest.
   MoreGroupsNeedUser: ({ statefulSet, replicas }, { context: { settings } }) => {
     const names = { namespace: settings.namespace, statefulSet };

@@ -4,6 +4,7 @@ import type { Text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Symptom, SymptomPart } from '../../model/explanation.ts';
 import { dataAdvice } from './data.ts';
+import { adviceOnFact } from './driver-facts.ts';
 import { guardAdvice } from './guard.ts';
 import { loginAdvice } from './login.ts';
 import { memberSymptomAdvice } from './members.ts';
@@ -23,6 +24,7 @@ const advice: AdviceTable<Symptom> = {
   ...removalAdvice,
   ...scalingAdvice,
   ...dataAdvice,
+  DriverReports: ({ fact }, { context }) => adviceOnFact(fact, context.settings.namespace),
 };
 
 /** Puts the advice for each symptom in its place. */

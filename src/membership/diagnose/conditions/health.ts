@@ -13,6 +13,7 @@ import { viewLabel } from '../../model/identity.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { startingReason } from '../../views/cold-start.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
+import { describeObserved } from '../advice/driver-facts.ts';
 import { inWords } from '../advice/in-words.ts';
 import { outsideAdvice } from '../pods/outside.ts';
 import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../pods/quorum.ts';
@@ -83,7 +84,8 @@ function unverifiedAccess({ context }: Results): string | undefined {
 
 /** If a store takes changes on another port than reads, nothing else would show a wrong setting. */
 export function removalAccessError({ facts, settings }: Results['context']): string | undefined {
-  return settings.store.hasMessagingPort === true && settings.automatic ? facts.probeFailure : undefined;
+  const failure = settings.store.hasMessagingPort === true && settings.automatic ? facts.probeFailure : undefined;
+  return failure && describeObserved(failure, settings.namespace);
 }
 
 function untestedVersions({ context: { raft, settings } }: Results): string | undefined {

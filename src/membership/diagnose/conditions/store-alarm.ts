@@ -4,7 +4,7 @@ import { describeReplicaProblems, mayBeUnavailable, refusesWrites } from '../../
 import { nameOf, podOfMember } from '../../model/identity.ts';
 import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
-import { quotation } from '../../views/quotation.ts';
+import { quotation, withFact } from '../../views/quotation.ts';
 import type { Draft } from '../advice/explain.ts';
 import { alarmAdvice } from '../pods/alarms.ts';
 import { replaceStep } from '../pods/repair.ts';
@@ -32,7 +32,7 @@ function failingRequests({ state, raft }: Context): Draft | undefined {
   if (state.leader) return undefined;
   for (const { pod, result } of raft.newest.values())
     if (result.kind === 'failed' && result.failsClients)
-      return text`${pod} fails every request: ${quotation(pod, result.message)}.`;
+      return withFact(text`${pod} fails every request: ${quotation(pod, result.message)}.`, result.fact);
   return undefined;
 }
 

@@ -11,13 +11,21 @@ const needNoUser: ReadonlySet<string> = new Set(['Leaving', 'RejoinDelay', 'Hibe
 
 /** Gives a finding on quorum, a pod or a kept member for which no remedy is known the step that shows more. */
 export function withLook(finding: Finding, cluster: ClusterAssessment): Finding {
-  if (finding.steps.length > 0 || needNoUser.has(finding.cause)) return finding;
+  if (!finding.steps.every(isGuess) || needNoUser.has(finding.cause)) return finding;
   return {
     ...finding,
-    steps: podsToLookAt(finding, cluster)
-      .slice(0, 1)
-      .map((pod) => lookAt(pod, cluster.context)),
+    steps: [
+      ...finding.steps,
+      ...podsToLookAt(finding, cluster)
+        .slice(0, 1)
+        .map((pod) => lookAt(pod, cluster.context)),
+    ],
   };
+}
+
+/** A setting that may be wrong is no known remedy: a pod that restarts also closes its connections. */
+function isGuess({ command, condition }: Step): boolean {
+  return command.kind === 'EditSpec' && condition !== undefined;
 }
 
 function podsToLookAt({ source, subjects }: Finding, { context, assessments }: ClusterAssessment): readonly string[] {

@@ -8,6 +8,7 @@ import { evacuationChecks, groupsToMove } from '../../data/evacuation-checks.ts'
 import { removalChecks } from '../../checks/removal-checks.ts';
 import { evacuationState } from '../../data/replica-risk.ts';
 import type { Evacuate } from '../../model/action.ts';
+import type { Explanation } from '../../model/explanation.ts';
 import type { Context } from '../../state/context.ts';
 import { evacuationDueAt } from '../../data/evacuations.ts';
 import { byRemovalOrder, memberTargets } from '../../state/target.ts';
@@ -34,7 +35,7 @@ export function planDeadEvacuation(context: Context): Evacuate | undefined {
 /** Evacuates the member whose pod stops next. The step has passed its own checks, and `risk` names what the member holds. */
 export function planStepEvacuation(
   { to, member: { target } }: MemberStep,
-  risk: string,
+  risk: Explanation,
   scaling: ScalingContext,
 ): Outcome {
   const { context, set } = scaling;

@@ -12,7 +12,9 @@ import { evictionIn, failure, Guarded, guarded, stop } from './guarded.ts';
 const all = ['arc-0', 'arc-1', 'arc-2', 'arc-3', 'arc-4'];
 const inMemory = { isInMemory: true };
 const current = { count: 0, isCurrent: true, canEvacuate: true };
-const interest = { immovable: { cause: 'It loses messages', remedy: 'Change it.', losesData: true } };
+const interest = {
+  immovable: { cause: 'It loses messages', fact: { kind: 'InterestRetention' } as const, losesData: true },
+};
 const consumer = (ordinal: number, isSingle = true) => ({
   volatileConsumers: [{ name: 'worker', member: `arc-${ordinal}`, isSingle }],
 });
@@ -106,7 +108,7 @@ describe('the budget of a store with replica groups', () => {
     [
       'has the only copy of an interest stream in memory',
       (w) => listing(w, [stream('CACHE', [4], { ...inMemory, ...interest })]),
-      /to 3 first\. It loses messages\. Change it\./,
+      /to 3 first\. It loses messages\. Set the retention to limits meanwhile\./,
     ],
     [
       'has a stream in memory that is being copied',
@@ -131,7 +133,7 @@ describe('the budget of a store with replica groups', () => {
     [
       'has a replica that would discard messages',
       (w) => listing(w, [stream('LOG', [0, 1, 4], { ...interest, dropsOnRestart: ['arc-0', 'arc-4'] })]),
-      /lose messages of streams with a consumer in the memory of pod arc-4: LOG\. Change it\./,
+      /lose messages of streams with a consumer in the memory of pod arc-4: LOG\. Set the retention to limits meanwhile\./,
     ],
     [
       'has a stream whose other replicas would discard messages',

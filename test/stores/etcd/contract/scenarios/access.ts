@@ -9,6 +9,7 @@ import type { TlsOptions } from '../../../../../src/ports/http.ts';
 import type { Session } from '../../../../../src/stores/common/driver.ts';
 import { type Certificate, type CertificateOptions, certificate, selfSigned } from '../../../../ports/self-signed.ts';
 import { waitUntil } from '../../../../testbed/wait-until.ts';
+import { advised } from '../../../advised.ts';
 import { Cluster } from '../cluster.ts';
 import type { Environment } from '../environment.ts';
 import { driver, waitOptions, type Server } from '../server.ts';
@@ -69,7 +70,7 @@ async function secured(
 async function failureOf(server: Server, more = {}): Promise<{ readonly failure: string; readonly message: string }> {
   return waitUntil('a response', waitOptions, async () => {
     const result = await server.read(more);
-    return result.kind === 'failed' && result.failure !== 'unreachable' && result;
+    return result.kind === 'failed' && result.failure !== 'unreachable' && advised(result);
   });
 }
 
@@ -84,7 +85,7 @@ export const access: Scenarios = {
     for (const server of cluster.servers) assert.equal((await server.view(root(server))).confirmed, true);
     assert.deepEqual(await driver.mayRemove(leader.node(root(leader))), { kind: 'allowed' });
     assert.deepEqual(await driver.mayRemove(leader.node(sessionsOf('reader')(leader))), { kind: 'forbidden' });
-    assert.match((await failureOf(leader)).message, /set spec\.admin\.passwordSecretRef/);
+    assert.match((await failureOf(leader)).message, /Set spec\.admin\.passwordSecretRef/);
     const wrong = await failureOf(leader, sessionsOf('root', 'wrong')(leader));
     assert.deepEqual([wrong.failure, wrong.message.includes('wrong')], ['unauthorized', false]);
     await cluster.at(2).kill();
