@@ -6,8 +6,6 @@ import { violationsIn } from './source-rules.ts';
 import type { Violation } from './source-rules.ts';
 
 const exceptions = [
-  // etcd gives this cause only in its own words.
-  'src/cli/report/access-advice.ts reads a message',
   // It only decides whether a quotation needs a full stop.
   'src/cli/report/pod-causes.ts reads a message',
   // Only a type: the NATS driver names a stream's step as data, because it alone knows the account and the server.
@@ -16,7 +14,7 @@ const exceptions = [
   'src/page/list-page.ts spells a command',
 ];
 
-test('only the builders make commands, and no code reads our own sentences', () => {
+test('only the builders make commands, no driver advises, and no code reads our own sentences', () => {
   const files = globSync('src/**/*.ts');
   const found = files.flatMap((path) =>
     violationsIn(path, readFileSync(path, 'utf8')).map(({ rule, line, code }) => ({
@@ -31,6 +29,7 @@ test('only the builders make commands, and no code reads our own sentences', () 
 });
 
 const plugin = 'src/cli/report/x.ts';
+const driver = 'src/stores/nats/x.ts';
 const builder = 'src/api/advice/commands/x.ts';
 
 test.each<[Violation['rule'], string, string]>([
@@ -47,6 +46,12 @@ test.each<[Violation['rule'], string, string]>([
   ['advises below diagnose', 'src/membership/plan/step/x.ts', "import { step } from '../../../api/advice/step.ts';"],
   ['advises below diagnose', 'src/membership/views/x.ts', "import { render } from '../../api/advice/message.ts';"],
   ['advises below diagnose', 'src/stores/etcd/x.ts', "import type { Command } from '../../api/advice/command.ts';"],
+  ['advises in a driver', driver, '`${state}, so NATS has no Raft group. In the chart, set ${value} to true`'],
+  ['advises in a driver', driver, "'Grant the user the root role'"],
+  ['advises in a driver', driver, '`${message}. Upgrade to 3.5 or newer`'],
+  ['advises in a driver', driver, "'A large database may need a longer spec.admin.requestTimeout'"],
+  ['advises in a driver', 'src/http/x.ts', "'request timed out. Check that the process responds'"],
+  ['advises in a driver', 'src/messaging/x.ts', "'the port is closed; try another'"],
   ['reads a message', plugin, "message.includes('a')"],
   ['reads a message', plugin, "row?.message?.trim().startsWith('a')"],
   ['reads a message', plugin, "(row.message ?? '').split('. ')"],
@@ -63,6 +68,7 @@ test.each([
   [plugin, "// kubectl delete pod a\n'Restart it with kubectl or Helm.'"],
   ['src/membership/plan/x.ts', "import { text } from '../../api/advice/text.ts';"],
   ['src/membership/diagnose/x.ts', "import { step } from '../../api/advice/step.ts';"],
+  [driver, "'the server does not use TLS on this port'"],
   [plugin, "'So kubectl scale can delete it.'"],
   [plugin, '/cannot get resource/.test(error.message)'],
   ['src/api/x.ts', "field.meta({ description: 'kubectl raft status shows it.' })"],

@@ -35,6 +35,7 @@ const rules = {
     except: [],
     find: (program) => importsIn(program, /\/advice\/(?!text\.ts$)/),
   },
+  'advises in a driver': { files: 'src/{stores,http,messaging}/**', except: [], find: remediesIn },
   'reads a message': { files: 'src/**', except: [], find: readersIn },
 } as const satisfies Record<string, Rule>;
 
@@ -98,6 +99,31 @@ function commandsIn(program: Program): readonly Span[] {
     },
   }).visit(program);
   return found.filter(({ start }) => !descriptions.some((each) => each.start <= start && start < each.end));
+}
+
+const imperatives = (
+  'add allow change check complete configure correct create delete disable enable fix free give grant increase ' +
+  'lower make move pass put raise reduce remove renew replace restart restore retry run scale see set start stop ' +
+  'try turn unseal unset update upgrade use wait'
+).replaceAll(' ', '|');
+
+/** A clause that starts with an imperative, or a field of the RaftCluster, which only advice has a reason to name. */
+const remedy = new RegExp(
+  String.raw`(?:^|[.:;,] (?:(?:or|and|then) )?)(?:${imperatives}) \S|\bspec\.(?:admin|store|members|removal)\b`,
+  'i',
+);
+
+function remediesIn(program: Program): readonly Span[] {
+  const found: Span[] = [];
+  new Visitor({
+    Literal(node) {
+      if (typeof node.value === 'string' && remedy.test(node.value)) found.push(node);
+    },
+    TemplateLiteral(node) {
+      if (remedy.test(node.quasis.map(({ value }) => value.raw).join('\0'))) found.push(node);
+    },
+  }).visit(program);
+  return found;
 }
 
 const searches = /^(includes|startsWith|endsWith|indexOf|lastIndexOf|search|split|match|matchAll|replace|replaceAll)$/;
