@@ -70,7 +70,9 @@ test('a TLS failure is named, and raises no doubt about quorum', async () => {
   const container = { name: 'etcd', image: 'etcd', args: ['--listen-client-urls=https://0.0.0.0:2379'] };
   const { session, written } = await fakeCluster({ containers: [container], pods: [etcd, etcd] });
   expect(await scan(session, {})).toBe('unknown');
-  expect(written.out).toMatch(/^db .* TLS fails \(AdminUnreachable\)\.\n\ndemo\/db: db-0, db-1: "TLS failed: /m);
+  expect(written.out).toMatch(
+    /^db .* TLS fails \(AdminUnreachable\)\.\n\ndemo\/db: db-0, db-1: TLS failed: .*\)\. Set --scheme to HTTP\.$/m,
+  );
   expect(written.out).not.toContain('quorum');
 });
 

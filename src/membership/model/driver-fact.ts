@@ -52,7 +52,7 @@ export type AccessFact =
         /** The node may belong to another store with the same API. */
         | 'StandbyRedirects'
         | 'PasswordMissing'
-        | 'UsernameAndPasswordMissing'
+        | 'LoginRequired'
         | 'PasswordRejected'
         | 'RootRoleMissing'
         | 'CommonNameRejected'

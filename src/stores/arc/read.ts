@@ -2,7 +2,7 @@ import type { Member, MemberRecord, RaftRole, ReadResult, Suffrage, View } from 
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, parseLastContact } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { describeError, excerpt, failed, failedWithoutToken, InvalidResponse } from '../common/errors.ts';
+import { describeError, excerpt, failed, InvalidResponse } from '../common/errors.ts';
 import { clusterPath, decodeCluster, describeResponse, lacksRoute, toRequest } from './client.ts';
 import type { ClusteredResponse, RaftStatus } from './client.ts';
 import { readPrimary } from './primary.ts';
@@ -23,9 +23,7 @@ export function classifyRead(response: HttpResponse, token?: string): ReadResult
   const message = describeResponse(response, token);
   switch (response.status) {
     case 401:
-      return token === undefined
-        ? failedWithoutToken(message)
-        : failed('unauthorized', message, { kind: 'TokenRejected' });
+      return failed('unauthorized', message, { kind: token === undefined ? 'TokenMissing' : 'TokenRejected' });
     case 403:
       return failed('forbidden', message);
     case 404:

@@ -62,11 +62,6 @@ export function failed(
   return { kind: 'failed', failure, message, ...(fact && { fact }) };
 }
 
-/** For a refusal, described by `message`, of a request that had no token. */
-export function failedWithoutToken(message: string): ReadResult {
-  return failed('unauthorized', `${message}. No token is configured`, { kind: 'TokenMissing' });
-}
-
 /** Classifies a read that got no response, or an unreadable one. */
 export function classifyReadError(error: unknown): ReadResult & { readonly kind: 'failed' } {
   if (error instanceof InvalidResponse) return failed('invalid', error.message, error.fact);

@@ -140,47 +140,23 @@ function nonGrpcKindOf(response: HttpResponse): ErrorKind {
 /** Describes an error response, with credentials redacted. */
 export function describeResponse(response: HttpResponse, { token, session }: AdminNode): string {
   const secrets = [token, session?.username, session?.password, session?.token];
-  const message = describeStatus(response.status, reasonOf(response), ...secrets);
-  const meaning = causeOf(response)?.meaning;
-  return meaning === undefined ? message : `${message}. ${meaning}`;
+  return describeStatus(response.status, reasonOf(response), ...secrets);
 }
 
 export function factOf(response: HttpResponse): DriverFact | undefined {
-  return causeOf(response)?.fact;
-}
-
-interface Cause {
-  readonly fact: DriverFact;
-  /** What the error means, where etcd's words do not say so. */
-  readonly meaning?: string;
-}
-
-function causeOf(response: HttpResponse): Cause | undefined {
   // The error about the Host header starts with a line break.
   const reason = reasonOf(response).trimStart();
-  const known = causes.find(([prefix]) => reason.startsWith(prefix))?.[1];
-  return known ?? (errorKindOf(response) === 'brokenGateway' ? brokenGateway : undefined);
+  const known = factByPrefix.find(([prefix]) => reason.startsWith(prefix))?.[1];
+  return known ?? (errorKindOf(response) === 'brokenGateway' ? { kind: 'GatewayRefused' } : undefined);
 }
 
-const brokenGateway: Cause = {
-  fact: { kind: 'GatewayRefused' },
-  meaning: 'The JSON gateway of etcd cannot connect to etcd. It uses the server certificate as its client certificate',
-};
-
-/** By the prefix of the error message. */
-const causes: readonly (readonly [string, Cause])[] = [
-  [
-    'etcdserver: user name is empty',
-    { fact: { kind: 'PasswordMissing' }, meaning: 'Authentication is enabled in etcd' },
-  ],
-  ['etcdserver: authentication failed', { fact: { kind: 'PasswordRejected' } }],
-  ['etcdserver: permission denied', { fact: { kind: 'RootRoleMissing' } }],
-  ['CommonName of client', { fact: { kind: 'CommonNameRejected' } }],
-  [
-    '404 page not found',
-    { fact: { kind: 'GatewayOff' }, meaning: 'The JSON gateway of etcd is off, or on another port' },
-  ],
-  ['etcd received your request, but the Host', { fact: { kind: 'HostRefused' } }],
+const factByPrefix: readonly (readonly [string, DriverFact])[] = [
+  ['etcdserver: user name is empty', { kind: 'LoginRequired' }],
+  ['etcdserver: authentication failed', { kind: 'PasswordRejected' }],
+  ['etcdserver: permission denied', { kind: 'RootRoleMissing' }],
+  ['CommonName of client', { kind: 'CommonNameRejected' }],
+  ['404 page not found', { kind: 'GatewayOff' }],
+  ['etcd received your request, but the Host', { kind: 'HostRefused' }],
 ];
 
 // The response fields that are used. Protobuf's JSON writes 64-bit numbers as decimal strings, and omits fields that

@@ -4,7 +4,7 @@ import type { MemberRecord, ReadResult, View } from '../../membership/model/evid
 import type { HttpResponse } from '../../ports/http.ts';
 import { firstLabel, printableText } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, failedWithoutToken, InvalidResponse, StatusError } from '../common/errors.ts';
+import { failed, InvalidResponse, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   configurationSchema,
@@ -38,7 +38,9 @@ export async function read(node: AdminNode, withLiveness = false): Promise<ReadR
     if (!(error instanceof StatusError)) throw error;
     const { response } = error;
     const result =
-      response.status === 307 ? classifyRedirect(response, node) : classifyReadFailure(response, node, 'OpenBao');
+      response.status === 307
+        ? classifyRedirect(response, node)
+        : withoutStoreChanges(classifyReadFailure(response, node, 'OpenBao'));
     return withClusterName(result, clusterName);
   }
 }
@@ -46,9 +48,18 @@ export async function read(node: AdminNode, withLiveness = false): Promise<ReadR
 /** A standby redirects requests that only the active node can serve, including any with an unknown token. */
 function classifyRedirect(response: HttpResponse, node: AdminNode): ReadResult {
   const message = describeResponse(response, node);
-  if (node.token === undefined) return failedWithoutToken(message);
+  if (node.token === undefined) return failed('unauthorized', message, { kind: 'TokenMissing' });
   const meaning = 'The standby redirected the request, as it does for an unknown token or with disable_standby_reads';
   return failed('unauthorized', `${message}. ${meaning}`, { kind: 'StandbyRedirects' });
+}
+
+/** The steps that change a policy or a quota have only been run on Vault. */
+function withoutStoreChanges(result: ReadResult): ReadResult {
+  if (result.kind !== 'failed') return result;
+  const { failure, message, fact } = result;
+  if (fact?.kind === 'PolicyDenies')
+    return failed(failure, `${message}. The policy of the token may lack a path that ${fact.page} lists`);
+  return fact?.kind === 'RateLimited' ? failed(failure, message) : result;
 }
 
 /**

@@ -71,7 +71,7 @@ function classifyReadFailure(response: HttpResponse, node: AdminNode): ReadResul
 function unauthorized(message: string, { session }: AdminNode): ReadResult {
   return session
     ? failed('unauthorized', message, { kind: 'PasswordOrPermissionWrong', permission: 'status' })
-    : failed('unauthorized', `${message}. Authentication is enabled in rqlite`, { kind: 'UsernameAndPasswordMissing' });
+    : failed('unauthorized', message, { kind: 'LoginRequired' });
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */

@@ -5,7 +5,7 @@ import { HttpError } from '../../ports/http.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, firstLabel, parseGoDuration } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, failedWithoutToken, StatusError } from '../common/errors.ts';
+import { failed, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   autopilotSchema,
@@ -23,22 +23,17 @@ import type { Indexes, RaftServer } from './client.ts';
 export function classifyReadFailure(response: HttpResponse, node: AdminNode, store: string): ReadResult {
   const message = describeResponse(response, node);
   const isApiError = apiErrorOf(response) !== undefined;
-  const page = `docs/stores/${store.toLowerCase()}.md`;
-  // The steps that change a policy or a quota have not been run on a real OpenBao.
-  const isVault = store === 'Vault';
   switch (response.status) {
     case 400:
       return isApiError
         ? failed('forbidden', message, { kind: 'TokenNotRenewable' })
         : failed('invalid', message, { kind: 'NotHttp' });
     case 403:
-      if (node.token === undefined && isApiError) return failedWithoutToken(message);
+      if (node.token === undefined && isApiError) return failed('unauthorized', message, { kind: 'TokenMissing' });
       if (isUnknownToken(response)) return failed('unauthorized', message);
-      return isVault
-        ? failed('forbidden', message, { kind: 'PolicyDenies', page })
-        : failed('forbidden', `${message}. The policy of the token may lack a path that ${page} lists`);
+      return failed('forbidden', message, { kind: 'PolicyDenies', page: `docs/stores/${store.toLowerCase()}.md` });
     case 429:
-      return failed('unreachable', message, isVault ? { kind: 'RateLimited' } : undefined);
+      return failed('unreachable', message, { kind: 'RateLimited' });
     case 500:
       if (isRenewalDenied(response)) return failed('unauthorized', message);
       if (apiErrorOf(response) === 'internal error')

@@ -56,9 +56,7 @@ function unauthorized(message: string, { session }: AdminNode): ReadResult {
   const settings = ['CLUSTER_BASIC_AUTH_USERNAME', 'CLUSTER_BASIC_AUTH_PASSWORD'];
   return session
     ? failed('unauthorized', message, { kind: 'CredentialsDiffer', settings })
-    : failed('unauthorized', `${message}. Weaviate’s cluster API requires authentication`, {
-        kind: 'UsernameAndPasswordMissing',
-      });
+    : failed('unauthorized', message, { kind: 'LoginRequired' });
 }
 
 /** Throws `InvalidResponse` if the response contradicts itself. */

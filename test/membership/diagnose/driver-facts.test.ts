@@ -36,7 +36,7 @@ const rows: { readonly [Kind in DriverFact['kind']]: Row<Kind> } = {
   TokenNotRenewable: ['GrantAccess'],
   StandbyRedirects: ['GrantAccess EditSpec'],
   PasswordMissing: ['EditSpec'],
-  UsernameAndPasswordMissing: ['EditSpec'],
+  LoginRequired: ['EditSpec'],
   PasswordRejected: ['GrantAccess'],
   PasswordOrPermissionWrong: ['GrantAccess', { permission: 'status' }],
   CredentialsDiffer: ['GrantAccess', { settings: ['USER', 'PASSWORD'] }],

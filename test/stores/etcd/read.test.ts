@@ -156,7 +156,7 @@ describe('no view', () => {
   const empty = httpResponse(400, { code: 3, message: 'etcdserver: user name is empty' });
   const broken = { code: 14, message: 'connection error: desc = "transport: write tcp: broken pipe"' };
   test.each<[string, HttpResponse | Error, string, RegExp]>([
-    ['authentication is required', empty, 'unauthorized', /Set spec\.admin\.passwordSecretRef$/],
+    ['authentication is required', empty, 'unauthorized', /Set spec\.admin\.passwordSecretRef/],
     [
       'the gateway is disabled',
       httpResponse(404, '404 page not found\n'),

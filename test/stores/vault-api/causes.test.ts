@@ -51,12 +51,11 @@ test.each([
   ['OpenBao', 403],
   ['OpenBao', 307],
   ['Arc', 401],
-] as const)('%s names tokenSecretRef after HTTP %d without a token', async (store, status) => {
+] as const)('%s reports the missing token after HTTP %d without a token', async (store, status) => {
   const denied = errors(status, 'permission denied');
   const { token: _, ...node } = nodeOf({ ...active, [paths.configuration]: denied, '/apicluster': denied });
   expect(await drivers[store].read(node)).toMatchObject({
     failure: 'unauthorized',
-    message: expect.stringContaining('No token is configured'),
     fact: { kind: 'TokenMissing' },
   });
 });

@@ -83,7 +83,7 @@ const table: { readonly [Kind in DriverFact['kind']]: (fact: Fact<Kind>) => read
   RestApiPortWrong: () => [['EditSpec', 'Check spec.admin.restApi.port']],
   ComparisonTimedOut: () => [['EditSpec', 'raise spec.admin.requestTimeout', 'If the database is large']],
 
-  TokenMissing: () => [['EditSpec', 'Set spec.admin.tokenSecretRef']],
+  TokenMissing: () => ['No token is configured.', ['EditSpec', 'Set spec.admin.tokenSecretRef']],
   TokenUnsendable: () => [['EditSpec', 'Correct the token in its Secret']],
   TokenRejected: () => [['GrantAccess', 'Check that the Secret holds a token of this cluster']],
   TokenNotRenewable: () => [['GrantAccess', 'Use a renewable token']],
@@ -92,7 +92,8 @@ const table: { readonly [Kind in DriverFact['kind']]: (fact: Fact<Kind>) => read
     ['EditSpec', 'set spec.store.type to Vault', 'If the store is Vault'],
   ],
   PasswordMissing: () => [['EditSpec', 'Set spec.admin.passwordSecretRef']],
-  UsernameAndPasswordMissing: () => [
+  LoginRequired: () => [
+    'The store requires authentication.',
     ['EditSpec', 'Set spec.admin.passwordSecretRef, and spec.admin.username if the Secret has no username key'],
   ],
   PasswordRejected: () => [['GrantAccess', 'Check the password in the Secret, and the username (spec.admin.username)']],
@@ -123,6 +124,7 @@ const table: { readonly [Kind in DriverFact['kind']]: (fact: Fact<Kind>) => read
   AccountUsersUnusable: () => [['GrantAccess', `Check ${usersSecret}`]],
 
   GatewayOff: () => [
+    'The JSON gateway of etcd is off, or on another port.',
     [
       'ConfigureStore',
       'Set --enable-grpc-gateway=true in etcd (spec.etcd.enableGRPCGateway with etcd-druid), ' +
@@ -130,6 +132,7 @@ const table: { readonly [Kind in DriverFact['kind']]: (fact: Fact<Kind>) => read
     ],
   ],
   GatewayRefused: () => [
+    'The JSON gateway of etcd cannot connect to etcd. It uses the server certificate as its client certificate.',
     ['ConfigureStore', 'Add the clientAuth usage to the server certificate, and its CA to --trusted-ca-file'],
     'etcd then accepts every client certificate of that CA.',
   ],
