@@ -168,8 +168,7 @@ const texts = {
     meaning: 'The pods respond, but are not part of a Raft cluster.',
     remedy:
       'Vault and OpenBao: use Raft storage, initialize the first pod, and join the others to it. Arc: check the ' +
-      'clustering settings and the licence. NATS: the operator needs clustered JetStream, but a server deletes its ' +
-      'unclustered streams when it is restarted with clustering.',
+      'clustering settings and the licence. NATS: enabling clustering on a server deletes its existing streams.',
   },
   StoreAlarm: {
     meaning:
