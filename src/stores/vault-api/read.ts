@@ -5,7 +5,7 @@ import { HttpError } from '../../ports/http.ts';
 import type { HttpResponse } from '../../ports/http.ts';
 import { checkMembers, firstLabel, parseGoDuration } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
-import { failed, noTokenAdvice, StatusError } from '../common/errors.ts';
+import { failed, StatusError } from '../common/errors.ts';
 import {
   apiErrorOf,
   autopilotSchema,
@@ -19,10 +19,6 @@ import {
 } from './client.ts';
 import type { Indexes, RaftServer } from './client.ts';
 
-/** The server hides the cause from its clients. */
-const auditAdvice =
-  'Check the log of the pod for a failing audit device, such as a full disk: without a working one, every request fails';
-
 /** Classifies the error responses that mean the same in Vault and OpenBao. `store` is the name for messages. */
 export function classifyReadFailure(response: HttpResponse, node: AdminNode, store: string): ReadResult {
   const message = describeResponse(response, node);
@@ -30,25 +26,18 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
   switch (response.status) {
     case 400:
       return isApiError
-        ? failed('forbidden', `${message}. Use a renewable token`)
-        : failed('invalid', `${message}. Check spec.admin.scheme`);
+        ? failed('forbidden', message, { kind: 'TokenNotRenewable' })
+        : failed('invalid', message, { kind: 'NotHttp' });
     case 403:
-      if (node.token === undefined && isApiError) return failed('unauthorized', `${message}. ${noTokenAdvice}`);
-      return isUnknownToken(response)
-        ? failed('unauthorized', message)
-        : failed(
-            'forbidden',
-            `${message}. Add the paths in docs/stores/${store.toLowerCase()}.md to the policy of the token`,
-          );
+      if (node.token === undefined && isApiError) return failed('unauthorized', message, { kind: 'TokenMissing' });
+      if (isUnknownToken(response)) return failed('unauthorized', message);
+      return failed('forbidden', message, { kind: 'PolicyDenies', page: `docs/stores/${store.toLowerCase()}.md` });
     case 429:
-      return failed(
-        'unreachable',
-        `${message}. Raise the rate limit quota, or exempt the paths that the operator reads`,
-      );
+      return failed('unreachable', message, { kind: 'RateLimited' });
     case 500:
       if (isRenewalDenied(response)) return failed('unauthorized', message);
       if (apiErrorOf(response) === 'internal error')
-        return { ...failed('unreachable', `${message}. ${auditAdvice}`), failsClients: true };
+        return { ...failed('unreachable', message, { kind: 'AuditMayFail' }), failsClients: true };
       return failed(isApiError ? 'unreachable' : 'invalid', message);
     case 501:
       return { kind: 'notClustered', message: `${store} is not initialized` };
@@ -58,7 +47,7 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
     case 503:
       return isSealed(response) ? failed('sealed', `${store} is sealed`) : failed('unreachable', message);
     default:
-      return failed('invalid', `${message}. This is not a response from ${store}: check spec.admin.port`);
+      return failed('invalid', `${message}. This is not a response from ${store}`, { kind: 'PortWrong' });
   }
 }
 

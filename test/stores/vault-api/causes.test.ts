@@ -41,7 +41,7 @@ describe.each(['Vault', 'OpenBao'] as const)('%s', (store) => {
       await drivers[store].read(nodeOf({ ...active, [paths.configuration]: errors(500, 'internal error') })),
     ).toMatchObject({
       failure: 'unreachable',
-      message: expect.stringContaining('audit device'),
+      fact: { kind: 'AuditMayFail' },
       failsClients: true,
     }));
 });
@@ -51,11 +51,11 @@ test.each([
   ['OpenBao', 403],
   ['OpenBao', 307],
   ['Arc', 401],
-] as const)('%s names tokenSecretRef after HTTP %d without a token', async (store, status) => {
+] as const)('%s reports the missing token after HTTP %d without a token', async (store, status) => {
   const denied = errors(status, 'permission denied');
   const { token: _, ...node } = nodeOf({ ...active, [paths.configuration]: denied, '/apicluster': denied });
   expect(await drivers[store].read(node)).toMatchObject({
     failure: 'unauthorized',
-    message: expect.stringContaining('No token is configured. Set spec.admin.tokenSecretRef'),
+    fact: { kind: 'TokenMissing' },
   });
 });
