@@ -107,7 +107,7 @@ const imperatives = (
   'try turn unseal unset update upgrade use wait'
 ).replaceAll(' ', '|');
 
-/** A clause that starts with an imperative, or a field of the RaftCluster, which only advice has a reason to name. */
+/** An imperative at the start of a phrase, or a field of the RaftCluster, which only advice has a reason to name. */
 const remedy = new RegExp(
   String.raw`(?:^|[.:;,] (?:(?:or|and|then) )?)(?:${imperatives}) \S|\bspec\.(?:admin|store|members|removal)\b`,
   'i',
