@@ -9,6 +9,7 @@ import { hasShortCopy } from '../../../membership/data/fuller-copies.ts';
 import { dataPolicyOf } from '../../../membership/data/policies.ts';
 import type { StopRisk } from '../../../membership/data/data-policy.ts';
 import type { CheckTable } from '../../../membership/model/check.ts';
+import { symptom } from '../../../membership/model/explanation.ts';
 import { isDesired } from '../../../membership/model/observation.ts';
 import type { PodStorage } from '../../../membership/model/storage.ts';
 import { setInRollout } from '../../../membership/plan/disruption/budget/outdated-pods.ts';
@@ -166,5 +167,7 @@ export function dataRisks({ cluster: { context }, pod, workload, members }: Subj
     holdings.kind === 'unknown'
       ? [`What only ${pod.name} holds is unknown: ${holdings.cause}.`]
       : holdings.hidden.slice(0, 1).map(() => `No running pod has a copy of ${someOf(holdings.hidden)}.`);
-  return [...risks, ...hidden.map((message) => ({ message, isLasting: true }))];
+  const fact = holdings.kind === 'unknown' ? holdings.fact : undefined;
+  const remedy = fact && { remedy: sentences(symptom({ kind: 'DriverReports', fact })) };
+  return [...risks, ...hidden.map((message) => ({ message, isLasting: true, ...remedy }))];
 }
