@@ -112,6 +112,14 @@ test('the meta group is read last, without credentials and without the client po
   expect(replay.logins).toEqual([]);
 });
 
+test.each([
+  ['/tmp/nats/jetstream', '/tmp/nats'],
+  ['/jetstream', '/jetstream'],
+  ['data/jetstream', undefined],
+])('the store_dir %s is the data directory %s', async (reported, expected) =>
+  expect((await viewOf(new Replay('leader').set('/jsz', 'config.store_dir', reported))).dataDirectory).toBe(expected),
+);
+
 test('the count is the number of streams that the server holds', async () =>
   expect((await viewOf(new Replay('leader').set('/jsz', 'streams', 7))).replicas?.count).toBe(7));
 

@@ -33,6 +33,11 @@ const read = async (response: HttpResponse | Error, more = {}): Promise<ReadResu
   driver.read(nodeOf(() => response, more));
 
 describe('a view', () => {
+  test('has the data directory, unless that is relative', async () => {
+    expect(await read(own(200, { ...store, dir: '/data/db' }))).toHaveProperty('view.dataDirectory', '/data/db');
+    expect(await read(own(200, { ...store, dir: 'db' }))).not.toHaveProperty('view.dataDirectory');
+  });
+
   test('of a version before 10.0, which capitalizes the suffrage, counts the same voters', async () => {
     const older = nodes.map((node, n) => ({ ...node, suffrage: ['Voter', 'Staging', 'Nonvoter'][n] }));
     expect(await read(own(200, { ...store, nodes: older }))).toMatchObject({
