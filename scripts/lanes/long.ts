@@ -74,7 +74,8 @@ const bedParts: readonly Part[] = [
   },
   {
     name: 'replace',
-    description: '`kubectl raft replace` on every store that it supports, and on every version of etcd',
+    description:
+      '`kubectl raft replace` on every store that it supports, on every version of etcd, and on the oldest Kubernetes',
     steps: [
       endToEnd('replacing a member', 'replace', { env: { NATS: '2.15', VAULT: stores.vault.versions.at(-1) ?? '' } }),
       ...stores.etcd.versions
@@ -85,6 +86,19 @@ const bedParts: readonly Part[] = [
             select: { titles: ['^replace on etcd: '] },
           }),
         ),
+      endToEnd('replacing a member: the oldest Kubernetes', 'replace', {
+        env: { KUBERNETES: 'oldest' },
+        select: {
+          titles: [
+            'static disks',
+            'a provisioner ',
+            'refused for a limit',
+            'an unfinished ',
+            'given up',
+            'a damaged first pod',
+          ].map((title) => `^replace on etcd: ${title}`),
+        },
+      }),
     ],
   },
   {
