@@ -149,7 +149,7 @@ describe.each(['RaftCluster', 'StatefulSet'] as const)('the verdicts of the oper
   test('a majority that does not run has lost quorum', () => {
     const report = reportOn(three, majorityCrashed, kind);
     expect([report.verdict, report.summary]).toEqual(['findings', 'Quorum is lost. 2 members not live.']);
-    expect(shown(report).text).not.toMatch(/Check the address|Cannot determine|Not running:/);
+    expect(shown(report).text).not.toMatch(/cannot connect|Cannot determine|Not running:/);
   });
 
   test('a majority that hangs has probably lost quorum', () => {
