@@ -10,7 +10,7 @@ interface EditableContainer {
 interface EditableSpec {
   updateStrategy?: object;
   volumeClaimTemplates?: object[];
-  template: { spec: { containers: [EditableContainer] } };
+  template: { spec: { containers: [EditableContainer]; volumes?: object[] } };
 }
 
 /** Changes the manifest of a store's StatefulSet in place. */

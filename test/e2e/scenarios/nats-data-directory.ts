@@ -25,11 +25,12 @@ export const natsOutsideItsPvc = guarded(
   },
 );
 
-/** The test bed's pods share the host's /tmp, so the volume for the PID file stands in for the container's. */
-const withFlagsAlone: EditSet = (server) => {
+/** The test bed's pods share the host's /tmp, so an emptyDir stands in for the container's. */
+const withFlagsAlone: EditSet = (server, spec) => {
   const routes = ids(3).map((pod) => `nats://${pod}.arc-headless:6222`);
   const cluster = ['--cluster_name=arc', '--cluster=nats://0.0.0.0:6222', `--routes=${routes.join()}`];
   server.args = ['-js', '-m=8222', '--name=$(POD_NAME)', '--pid=/var/run/nats/nats.pid', ...cluster];
-  server.volumeMounts.push({ name: 'pid', mountPath: '/tmp' });
+  spec.template.spec.volumes?.push({ name: 'tmp', emptyDir: {} });
+  server.volumeMounts.push({ name: 'tmp', mountPath: '/tmp' });
   server.env.push({ name: 'TMPDIR', value: '/tmp' });
 };
