@@ -4,7 +4,9 @@
  */
 import { z } from 'zod';
 
+import { longList } from '../common/decode.ts';
 import type { Consumer, Copy } from './copy-reads.ts';
+import { maxListed } from './monitor.ts';
 import type { Report } from './report.ts';
 
 export function isConsumable({ stream }: Copy): boolean {
@@ -12,7 +14,10 @@ export function isConsumable({ stream }: Copy): boolean {
 }
 
 const originSchema = z.object({ name: z.string() });
-const originsSchema = z.object({ mirror: originSchema.optional(), sources: z.array(originSchema).default([]) });
+const originsSchema = z.object({
+  mirror: originSchema.optional(),
+  sources: longList(maxListed, originSchema).default([]),
+});
 
 /** The names of the streams that others mirror or source, in any account. */
 export function originsIn(reports: readonly Report[]): ReadonlySet<string> {
