@@ -114,7 +114,7 @@ export const removalDelayDefects: readonly Defect[] = [
   {
     name: 'outlived pod: kept by a standby',
     why: 'after a takeover, a dead member waits for the user',
-    edits: [{ file: 'src/membership/state/memory.ts', find: ', outlivedPods: undefined }', replace: ' }' }],
+    edits: [{ file: 'src/membership/state/memory.ts', find: ', outlivedPods: undefined,', replace: ',' }],
     likely: '64j',
   },
   {
