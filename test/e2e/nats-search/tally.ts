@@ -3,11 +3,14 @@ import type { StreamConfig } from './draw-streams.ts';
 import type { ReadBack } from './read-back.ts';
 import type { Observer } from './run-seed.ts';
 
-/** The seeds of the extended lane and of the long lane, which also runs the oldest version. */
+/**
+ * The seeds of the extended lane and of the long lane, which also runs the oldest version. Those for it have no crash, in
+ * which a 2.10 server can lose messages by itself, as in seeds 1 and 2.
+ */
 export const laneSeeds = {
   extended: '20',
   long: '1-40,100001-100006,200001-200011',
-  oldest: '1-2,200001-200010',
+  oldest: '4,6,200001-200010',
 } as const;
 
 /** Parses a list such as `1-8,12`. */

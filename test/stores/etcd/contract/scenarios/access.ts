@@ -158,7 +158,7 @@ export const access: Scenarios = {
     ] as const;
     for (const [field, node] of mistakes) {
       const result = await driver.read(node);
-      const message = result.kind === 'failed' ? String(advised(result).message) : result.kind;
+      const message = result.kind === 'failed' ? advised(result).message : result.kind;
       assert.deepEqual(message.match(/spec\.admin\.\w+/g), [`spec.admin.${field}`], message);
     }
   },
