@@ -22,7 +22,8 @@ function optionsOf({ name, retention, minor }: Stream): readonly (readonly [obje
     [{ max_bytes: 2 ** 18, max_msg_size: 4096 }],
     [{ max_age: hour, duplicate_window: hour / 120 }],
     [{ compression: 's2' }],
-    [{ first_seq: 1000 }],
+    // A 2.10 server purges such a stream when it starts, which no operator can prevent.
+    [{ first_seq: 1000 }, minor >= 11],
     [{ subject_transform: { src: `${name}.>`, dest: `${name}.stored.>` } }],
     [{ republish: { src: '>', dest: `republished.>` } }],
     [{ allow_direct: true }],

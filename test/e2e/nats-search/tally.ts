@@ -5,7 +5,7 @@ import type { Observer } from './run-seed.ts';
 
 /**
  * The seeds of the extended lane and of the long lane, which also runs the oldest version. Those for it have no crash, in
- * which a 2.10 server can lose messages by itself, as in seeds 1 and 2.
+ * which a 2.10 server can empty its copy of a sealed stream, as in seed 1.
  */
 export const laneSeeds = {
   extended: '20',
