@@ -125,6 +125,13 @@ test('a policy that blocks the peers outranks a Service that may work', async ()
   expect(nextStep?.steps).toMatchObject([{ kind: 'AllowPeers', names }]);
 });
 
+test('the new policy allows DNS over UDP and TCP, also on the port of OpenShift', async () => {
+  const { nextStep } = await reportOn({ policies: [denyAll] });
+  const { spec } = JSON.parse(/'(.*)'/.exec(nextStep?.steps[0]?.command ?? '')?.[1] ?? '') as { spec: object };
+  const ports = [{ port: 53, protocol: 'UDP' }, { port: 53 }, { port: 5353, protocol: 'UDP' }, { port: 5353 }];
+  expect(spec).toHaveProperty('egress', [{ to: [{ podSelector: { matchLabels: selector } }] }, { ports }]);
+});
+
 test('the new policy names only the direction that is isolated', async () => {
   const egress = [{ ports: [{ port: 53, protocol: 'UDP' }] }];
   const { nextStep } = await reportOn({ policies: [{ ...denyAll, policyTypes: ['Egress'], egress }] });

@@ -1,6 +1,7 @@
 /** The rules of networking.k8s.io/v1 for pods of one namespace. What cannot be evaluated counts as allowed. */
 import { BlockList, isIP } from 'node:net';
 
+import { dnsPodPorts } from '../../api/advice/commands/network.ts';
 import { matchesSelector } from '../../controller/cache/labels.ts';
 import type * as k8s from '../../kube/models.ts';
 import { at, listAt } from '../kube/api.ts';
@@ -16,8 +17,6 @@ interface Rule {
 }
 
 const namespaceLabel = 'kubernetes.io/metadata.name';
-/** OpenShift's DNS pods listen on the second. */
-const dnsPorts = [53, 5353];
 
 export function selects(policy: k8s.NetworkPolicy, labels: Endpoint['labels']): boolean {
   return matchesSelector(at(policy, 'spec', 'podSelector') ?? {}, labels);
@@ -47,7 +46,7 @@ export function allows(
 /** Whether the pod may send a DNS query anywhere. The port names of the DNS pods are unknown. */
 export function allowsDns(all: readonly k8s.NetworkPolicy[], pod: Endpoint): boolean {
   const isDns = (each: k8s.NetworkPolicyPort) =>
-    each.protocol === 'UDP' && (typeof each.port === 'string' || dnsPorts.some((port) => covers(each, port, pod)));
+    each.protocol === 'UDP' && (typeof each.port === 'string' || dnsPodPorts.some((port) => covers(each, port, pod)));
   const isElsewhere = ({ ipBlock, namespaceSelector }: k8s.NetworkPolicyPeer) =>
     (ipBlock ?? namespaceSelector) !== undefined || pod.namespace === 'kube-system';
   return anyRule(

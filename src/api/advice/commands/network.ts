@@ -22,7 +22,10 @@ interface PeerPolicy extends OfPods {
   readonly needsDns: boolean;
 }
 
-const dnsPorts = [{ port: 53, protocol: 'UDP' }, { port: 53 }];
+/** A policy sees the port of the DNS pod, not that of its Service. OpenShift's DNS pods listen on 5353. */
+export const dnsPodPorts = [53, 5353] as const;
+
+const dnsPorts = dnsPodPorts.flatMap((port) => [{ port, protocol: 'UDP' }, { port }]);
 
 /** Steps of the plugin that let the pods of a store reach each other. */
 export const networkCommands = {
