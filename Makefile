@@ -22,7 +22,7 @@ MAKEFLAGS += --no-print-directory --no-builtin-rules
 help:
 	@awk -F ':.* ###? ' -v marker=' $(if $(ALL),###?,##) ' \
 		'/^##@ / { printf "\n%s\n", substr($$0, 5) } /^[a-z0-9-]+:/ && $$0 ~ marker { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
-	@$(if $(ALL),,printf '\n`make help ALL=1` lists every target.\n')
+	@$(if $(ALL),,printf '\n`make help ALL=1` lists the other targets too.\n')
 
 ##@ Try it
 .PHONY: demo quickstart cluster picture
@@ -67,7 +67,7 @@ test-times: ### Show the duration of each step in the last run of each lane.
 	@tail -n +1 dist/test*-times.txt
 
 ##@ Run one suite
-.PHONY: e2e twins matrix incidents simulate golden told e2e-container e2e-versions e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate e2e-cluster routine contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
+.PHONY: e2e twins matrix incidents simulate golden e2e-container e2e-versions e2e-cluster routine contract contract-etcd fixtures-compare conformance soak exhaustive planted dashboard
 
 e2e: needs-all install dist/operator.js dist/kubectl-raft.cjs ## Run the end-to-end tests. ONLY=plugin runs matching files. STORE=etcd [VERSION=3.5] runs all scenarios of a store.
 	@$(if $(STORE),node scripts/e2e-stores.ts $(STORE) $(VERSION),$(if $(VERSION),$(error VERSION needs STORE))SCENARIOS=all $(JEST) --selectProjects e2e --runInBand)
@@ -93,28 +93,11 @@ simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a
 golden: needs-all install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
 	@node test/simulation/golden/main.ts
 
-told: golden ### Same as `make golden`.
-
 e2e-container: needs-all install dist/operator.js ### Test the image with production security settings. Needs a container engine, or Linux and root.
 	@scripts/with-engine.sh sh -c 'node scripts/image/main.ts && $(JEST) --selectProjects container'
 
 e2e-versions: needs-all install dist/operator.js ### Run the core end-to-end tests on every supported Kubernetes version, and the chart with Helm 3. KUBERNETES=1.36 selects one.
 	@node scripts/e2e-versions.ts $(KUBERNETES)
-
-e2e-etcd: needs-all install dist/operator.js ### Run the end-to-end scenarios with real etcd 3.5, 3.6 and 3.7. ETCD=3.5 selects one.
-	@node scripts/e2e-stores.ts etcd $(ETCD)
-
-e2e-rqlite: needs-all install dist/operator.js ### Run the end-to-end scenarios with emulated rqlite nodes.
-	@node scripts/e2e-stores.ts rqlite
-
-e2e-openbao: needs-all install dist/operator.js ### Run the end-to-end scenarios with emulated OpenBao nodes.
-	@node scripts/e2e-stores.ts openbao
-
-e2e-vault: needs-all install dist/operator.js ### Run the end-to-end scenarios with real Vault from conda-forge. VAULT=2.0.1 selects a version, VAULT_BINARY=PATH your own binary.
-	@node scripts/e2e-stores.ts vault
-
-e2e-weaviate: needs-all install dist/operator.js ### Run the end-to-end scenarios with real Weaviate. The first run builds it, which takes several minutes.
-	@node scripts/e2e-stores.ts weaviate
 
 e2e-cluster: needs-all install $(OPERATOR_ARCHIVE) ### Run end-to-end and failover scenarios on the two-node cluster. ONLY='^HA' runs matching titles.
 	@node test/cluster/e2e.ts '$(ONLY)'
@@ -203,6 +186,17 @@ bench-plugin: needs-all install ### Measure `kubectl raft status`, and `scan` of
 
 bench-scale: needs-all needs-namespaces install dist/operator.js ### Compare with a Go operator at 1,000 RaftClusters, over mutual TLS and plain HTTP, without and with guards (about an hour). STORE=etcd-tls or arc-http, GUARDS=off or on, SIZE=10000, MEMORY=1024 and WITH=ours or go-lean select a run. PHASES=start,lost-pods selects phases, REST=1 measures only at rest, ROUNDS=3 gives medians.
 	@node bench/scale/main.ts $(or $(ROUNDS),1) $(SIZE)
+
+# Other names for `make golden` and `make e2e STORE=…`. Users' scripts call them, so they work but are not listed.
+.PHONY: told e2e-etcd e2e-rqlite e2e-openbao e2e-vault e2e-weaviate
+
+told: golden
+
+e2e-etcd: needs-all install dist/operator.js
+	@node scripts/e2e-stores.ts etcd $(ETCD)
+
+e2e-rqlite e2e-openbao e2e-vault e2e-weaviate: needs-all install dist/operator.js
+	@node scripts/e2e-stores.ts $(@:e2e-%=%)
 
 # The links to the manual depend on SOURCE and TAG, whose changes make cannot see.
 ifneq ($(SOURCE)$(shell grep -ls '/blob/[^/]*/docs/runbooks/' dist/operator.js dist/kubectl-raft.cjs),)

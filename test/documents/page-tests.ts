@@ -55,7 +55,7 @@ export const exampleTests: Readonly<Record<string, string>> = {
   'docs/guides/kubectl-plugin.md': 'test/e2e/plugin/guide.ts',
 };
 
-/** Sections of docs/guides/tls-and-auth.md that need real Vault. `make e2e-vault` follows them, in this order. */
+/** Sections of docs/guides/tls-and-auth.md that need real Vault. `make e2e STORE=vault` follows them, in this order. */
 export const loginSections: readonly string[] = [
   '1. Create a ServiceAccount',
   '2. Create a role',

@@ -21,6 +21,9 @@ const releasedTargets = `
   .trim()
   .split(/\s+/);
 
+/** These repeat `make golden` and `make e2e STORE=…`. */
+const aliases = ['told', 'e2e-etcd', 'e2e-openbao', 'e2e-rqlite', 'e2e-vault', 'e2e-weaviate'];
+
 test('every released target exists, and runs only files that exist', () => {
   const files = make('--dry-run', ...releasedTargets).match(/\b(bench|scripts|test)\/[\w/.-]+\.(ts|sh)\b/g) ?? [];
   expect(files.length).toBeGreaterThan(releasedTargets.length);
@@ -30,6 +33,7 @@ test('every released target exists, and runs only files that exist', () => {
 test.each([
   ['e2e STORE=vault VERSION=2.0.1', 'e2e-stores.ts vault 2.0.1'],
   ['e2e-etcd ETCD=3.5', 'e2e-stores.ts etcd 3.5'],
+  ['e2e-vault', 'e2e-stores.ts vault'],
   ['e2e-versions KUBERNETES=1.36', 'e2e-versions.ts 1.36'],
   ['fixtures-compare STORE=rqlite', 'rqlite/fixtures/compare.ts'],
   ['publish TAG=v1', "push.sh 'v1'"],
@@ -45,9 +49,10 @@ test('make e2e rejects a version without a store', () => {
   expect(() => dryRun('e2e VERSION=3.5')).toThrow('VERSION needs STORE');
 });
 
-test('make help lists the main targets in groups, and ALL=1 lists the rest too', () => {
+test('make help lists the main targets in groups, and ALL=1 lists the rest without the aliases', () => {
   const help = make('help');
   expect(help).toMatch(/^Test a change\n {2}make check /m);
   expect(listed(help).length).toBeLessThanOrEqual(16);
-  expect(listed(make('help', 'ALL=1'))).toEqual(expect.arrayContaining(releasedTargets));
+  const all = listed(make('help', 'ALL=1'));
+  expect(releasedTargets.filter((name) => !all.includes(name)).toSorted()).toEqual(aliases.toSorted());
 });

@@ -1,7 +1,7 @@
 /** `STORIES` is the former name of the variable. */
 const selection = process.env['SCENARIOS'] ?? process.env['STORIES'];
 
-/** Every scenario of every store: `make e2e-etcd`, `make e2e-rqlite` and so on. */
+/** Every scenario of every store: `make e2e STORE=NAME`. */
 export const runsEveryStore = selection === 'every store';
 
 /**
