@@ -6,6 +6,7 @@ import { check } from '../../src/cli/commands/check.ts';
 import type { CheckResult } from '../../src/cli/check/result.ts';
 import { withAllGuards } from '../../src/cli/discover/guards.ts';
 import { Forbidden } from '../../src/cli/kube/api.ts';
+import type { Permission } from '../../src/cli/kube/api.ts';
 import type { Session } from '../../src/cli/kube/session.ts';
 import { customResourceDefinition } from '../../src/api/crd.ts';
 import type { Resource } from '../../src/kube/resource.ts';
@@ -81,7 +82,12 @@ export const disableAll = set('raftclusters', 'db', 'spec', {
   deletionGuard: undefined,
 });
 
-export async function run(changes: readonly Change[], { forbidden = '', isText = false, flags = {} } = {}) {
+const allowsAll: (permission: Permission) => boolean = () => true;
+
+export async function run(
+  changes: readonly Change[],
+  { forbidden = '', isText = false, flags = {}, allows = allowsAll } = {},
+) {
   const objects = protectedCluster();
   for (const change of changes) change(objects);
   const requests: string[] = [];
@@ -92,7 +98,7 @@ export async function run(changes: readonly Change[], { forbidden = '', isText =
   };
   const api = {
     version: async () => 'v1.34.0',
-    allows: async () => true,
+    allows: async (permission: Permission) => allows(permission),
     list: async (resource: Resource) => read(resource),
     find: async (resource: Resource, { name }: { name: string }) =>
       read(resource, name).find(({ metadata }) => metadata.name === name),

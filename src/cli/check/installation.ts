@@ -2,16 +2,15 @@ import { step } from '../../api/advice/step.ts';
 import { sentences } from '../../api/advice/text.ts';
 import { customResourceDefinition } from '../../api/crd.ts';
 import { version } from '../../api/raftcluster.ts';
-import { raftClusters } from '../../controller/cache/resource.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
 import { received } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
-import { events, pods, statefulSets } from '../../kube/resource.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 import { checkLeader } from './leader.ts';
-import { checkPermissions, failed, passed, unlessForbidden, withVerbs } from './result.ts';
+import { permissionsFor } from './operator-permissions.ts';
+import { checkPermissions, failed, passed, unlessForbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 import { crds, deployments } from './resources.ts';
 
@@ -42,13 +41,10 @@ export async function findOperators(api: Api, namespace: string): Promise<readon
 }
 
 export async function checkOperator(session: Session, operator: Operator): Promise<readonly CheckResult[]> {
-  const { account, watchedNamespace: namespace } = operator;
+  const { account, watchedNamespace, leaseNamespace } = operator;
   const permissions = [
-    ...[raftClusters, statefulSets, pods].flatMap((resource) =>
-      withVerbs(['get', 'list', 'watch'], { resource, namespace }),
-    ),
-    { verb: 'update', resource: raftClusters, subresource: 'status', namespace },
-    ...withVerbs(['create', 'patch'], { resource: events, namespace }),
+    ...permissionsFor('basic', watchedNamespace),
+    ...(leaseNamespace === undefined ? [] : permissionsFor('leaderElection', leaseNamespace)),
   ];
   const required = {
     check: 'Operator permissions',

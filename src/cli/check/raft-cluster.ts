@@ -4,16 +4,7 @@ import { sentences, text } from '../../api/advice/text.ts';
 import type { Condition } from '../../api/conditions.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
-import {
-  configMaps,
-  persistentVolumeClaims,
-  persistentVolumes,
-  podDisruptionBudgets,
-  pods,
-  secrets,
-  serviceAccounts,
-  statefulSets,
-} from '../../kube/resource.ts';
+import { configMaps, secrets, serviceAccounts } from '../../kube/resource.ts';
 import { quoteCondition } from '../io/conditions.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
@@ -27,7 +18,8 @@ import { installStep } from './guard-setup.ts';
 import { checkGuards } from './guards.ts';
 import type { Operator } from './installation.ts';
 import { checkMembers } from './members.ts';
-import { checkPermissions, failed, passed, withVerbs } from './result.ts';
+import { permissionsFor } from './operator-permissions.ts';
+import { checkPermissions, failed, passed } from './result.ts';
 import type { CheckResult, PermissionCheck } from './result.ts';
 
 /** Checks that a RaftCluster is Ready, that the features its spec enables are permitted, and what guards it. */
@@ -125,31 +117,19 @@ function requiredPermissions(
     },
     {
       check: 'permission to scale',
-      permissions:
-        replicas === undefined ? [] : [{ verb: 'update', resource: statefulSets, subresource: 'scale', namespace }],
+      permissions: replicas === undefined ? [] : permissionsFor('scaling', namespace),
       fix: installStep({ folder: 'rbac-scaling', chartValue: 'rbac.scaleStatefulSets' }),
     },
     {
       check: 'permission to read volumes',
-      permissions: removal.lostDisks === 'Remove' ? [{ verb: 'get', resource: persistentVolumes }] : [],
+      permissions: removal.lostDisks === 'Remove' ? permissionsFor('lostDisks', namespace) : [],
       fix: installStep({ folder: 'rbac-disks', chartValue: 'rbac.readVolumes' }),
     },
     {
       check: 'permission to guard disruptions',
       permissions: [
-        ...withVerbs(disruptionGuard?.evictions ? ['list', 'create', 'update', 'delete'] : [], {
-          resource: podDisruptionBudgets,
-          namespace,
-        }),
-        ...withVerbs(disruptionGuard?.evictions ? ['list', 'watch'] : [], {
-          resource: persistentVolumeClaims,
-          namespace,
-        }),
-        ...withVerbs(disruptionGuard?.rollouts ? ['create'] : [], {
-          resource: pods,
-          subresource: 'eviction',
-          namespace,
-        }),
+        ...(disruptionGuard?.evictions ? permissionsFor('evictions', namespace) : []),
+        ...(disruptionGuard?.rollouts ? permissionsFor('rollouts', namespace) : []),
       ],
       fix: installStep({
         folder: 'rbac-disruption',

@@ -49,7 +49,7 @@ export async function installed(user: User): Promise<void> {
     /^FAILED .*: The operator cannot update statefulsets.apps\/scale .*\n +Fix: .*\n +kubectl apply -k config\/rbac-scaling/m,
   );
   expect(stdout).toMatch(
-    /^FAILED .*: The operator cannot list, create, update, delete poddisruptionbudgets.*; list, watch persistentvolumeclaims.*\n +Fix: .*\n +kubectl apply -k config\/rbac-disruption/m,
+    /^FAILED .*: The operator cannot get, list, watch, create, update, delete poddisruptionbudgets.*; list, watch persistentvolumeclaims.*\n +Fix: .*\n +kubectl apply -k config\/rbac-disruption/m,
   );
   expect(stdout).toMatch(/^FAILED .*rollout policy: .*\n( .*\n)* +kubectl apply -k config\/rbac-disruption$/m);
   expect(stdout).toMatch(/^FAILED .*pod deletion guard: .*\n( .*\n)* +kubectl apply -k config\/deletion-guard$/m);
