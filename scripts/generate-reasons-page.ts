@@ -1,16 +1,14 @@
-import { reasonTexts } from '../src/api/reasons.ts';
+import { reasons, reasonTexts } from '../src/api/reasons.ts';
+import { definitionList } from './pages/definition-list.ts';
 
 /** docs/reference/reasons.md: every reason with its meaning and its remedy. */
 export function reasonsPage(): string {
-  const entries = Object.entries(reasonTexts)
-    .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
-    .map(([reason, { meaning, remedy }]) => `- \`${reason}\`: ${meaning}${remedy ? `\n  - ${remedy}` : ''}`);
   return `<!-- Generated from src/api/reasons.ts by \`make generate\`; do not edit. -->
 
 # Reasons
 
-Every verdict, condition and event has one of these ${entries.length} reasons. Its message adds the pods, numbers and times. If you need to act, the remedy is below the reason.
+Every verdict, condition and event has one of these ${reasons.length} reasons. Its message adds the pods, numbers and times. If you need to act, the remedy is below the reason. A finding can have a more specific [cause](causes.md).
 
-${entries.join('\n')}
+${definitionList(reasonTexts)}
 `;
 }

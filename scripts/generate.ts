@@ -18,6 +18,7 @@ import { metricsPage } from './generate-metrics-page.ts';
 import { reasonsPage } from './generate-reasons-page.ts';
 import { versionedFiles, withVersion } from './generate-version.ts';
 import { conceptsPage } from './pages/actions.ts';
+import { causesPage } from './pages/causes.ts';
 import { deadlinesPage } from './pages/deadlines.ts';
 import { flagsPage } from './pages/flags.ts';
 import { stalledPage } from './pages/stalled.ts';
@@ -54,6 +55,7 @@ const files = {
   'docs/reference/api.md': async () => apiPage(customResourceDefinition()),
   'docs/guides/monitoring.md': async () => monitoringPage(await text('docs/guides/monitoring.md')),
   'docs/reference/metrics.md': async () => metricsPage(),
+  'docs/reference/causes.md': async () => causesPage(),
   'docs/reference/reasons.md': async () => reasonsPage(),
   ...Object.fromEntries(versionedFiles.map((path) => [path, async () => withVersion(path, await text(path))])),
 };

@@ -1,17 +1,8 @@
 import { accessReasons } from './access-reasons.ts';
+import type { Definition } from './definition.ts';
 import { disruptionReasons } from './disruption-reasons.ts';
 
-/**
- * The text of a reason in a verdict, condition or event. `docs/reference/reasons.md` is generated from this closed
- * list.
- */
-interface ReasonText {
-  /** The state, in one sentence. */
-  readonly meaning: string;
-  /** What the user should do. Empty if no action is needed. */
-  readonly remedy: string;
-}
-
+/** The reasons of verdicts, conditions and events. `docs/reference/reasons.md` is generated from this closed list. */
 const texts = {
   InRange: {
     meaning: 'The pod is desired by its StatefulSet, so its member is kept even if it is not live.',
@@ -290,11 +281,11 @@ const texts = {
     meaning: 'spec.suspend is true, so the operator neither polls nor changes the store.',
     remedy: 'Run kubectl raft resume NAME, or set spec.suspend to false.',
   },
-} as const satisfies Record<string, ReasonText>;
+} as const satisfies Record<string, Definition>;
 
 export type Reason = keyof typeof texts;
 
-export const reasonTexts: Readonly<Record<Reason, ReasonText>> = texts;
+export const reasonTexts: Readonly<Record<Reason, Definition>> = texts;
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Object.keys forgets the keys of a literal
 export const reasons = Object.keys(texts) as readonly Reason[];

@@ -111,9 +111,9 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
 
   program
     .command('explain')
-    .description('Explain a reason of a condition, member or event')
-    .argument('[reason]', 'Such as QuorumLost (default: list all)')
-    .action((reason: string | undefined) => explain(host.terminal, formatOf(program.opts()), reason));
+    .description('Explain a reason, cause, condition or verdict')
+    .argument('[name]', 'Such as QuorumLost or OutOfMemory (default: list all)')
+    .action((name: string | undefined) => explain(host.terminal, formatOf(program.opts()), name));
 
   program
     .command('version')

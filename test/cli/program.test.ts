@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 import { afterAll, expect, test } from '@jest/globals';
 
-import { reasons, reasonTexts } from '../../src/api/reasons.ts';
+import { glossary } from '../../src/api/advice/glossary.ts';
 import { checkVersion, supportedMinors } from '../../src/cli/check/prerequisites.ts';
 import { createTunnelClient, Tunnels } from '../../src/cli/inspect/tunnels.ts';
 import { Tunnel } from '../../src/cli/kube/port-forward.ts';
@@ -24,14 +24,19 @@ async function plugin(...words: readonly string[]) {
   return { code, ...written };
 }
 
-test('explain knows every reason offline', async () => {
-  for (const reason of reasons)
-    expect(await plugin('explain', reason)).toEqual({
-      code: 0,
-      err: '',
-      out: expect.stringContaining(reasonTexts[reason].meaning),
-    });
-  expect((await plugin('explain')).out.trim().split('\n')).toHaveLength(reasons.length + 1);
+test('explain knows every name offline', async () => {
+  for (const { name, meaning } of glossary)
+    expect(await plugin('explain', name)).toEqual({ code: 0, err: '', out: expect.stringContaining(meaning) });
+  expect((await plugin('explain')).out.trim().split('\n')).toHaveLength(glossary.length + 1);
+});
+
+test.each([
+  ['OutOfMemory', { kind: 'cause', action: expect.stringContaining('memory limit') }],
+  ['CrashLooping', { kind: 'cause' }],
+  ['QuorumHealthy', { kind: 'condition' }],
+  ['Removed', { kind: 'reason', action: 'Nothing.', others: [{ kind: 'selfReport' }] }],
+])('explain %s says what kind of name that is', async (name, entry) => {
+  expect(JSON.parse((await plugin('explain', name, '-o=json')).out)).toMatchObject({ reason: name, ...entry });
 });
 
 test.each(['quorumlost', 'quorum-lost', 'Quorum Lost', '"QuorumLost",'])('explain reads %s', async (typed) => {
@@ -39,7 +44,9 @@ test.each(['quorumlost', 'quorum-lost', 'Quorum Lost', '"QuorumLost",'])('explai
 });
 
 test.each([
-  ['explain QuorumLoss', 'Did you mean QuorumGuard or QuorumLost?'],
+  ['explain QuorumLoss', 'Did you mean QuorumLost?'],
+  ['explain sealing', 'To list them'],
+  ['explain memory', 'Did you mean OutOfMemory?'],
   ['stauts', 'Did you mean status?'],
   ['init', 'missing required argument'],
   ['status etcd -A', 'either a name or --all-namespaces'],

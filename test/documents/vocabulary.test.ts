@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { expect, test } from '@jest/globals';
 
-import { reasonTexts } from '../../src/api/reasons.ts';
+import { glossary } from '../../src/api/advice/glossary.ts';
 import { helpText } from '../../src/options.ts';
 import { metricCatalogue } from '../../src/telemetry/metric-catalogue.ts';
 import { avoidedIn } from './vocabulary.ts';
@@ -18,7 +18,7 @@ function read(pattern: string): string {
 
 test.each([
   ['the CRD', () => read('crds/raftclusters.yaml')],
-  ['the reasons', () => JSON.stringify(reasonTexts)],
+  ['the glossary', () => JSON.stringify(glossary)],
   ['the metrics', () => JSON.stringify(metricCatalogue)],
   ['the flags', helpText],
   ['the manifests, alerts and dashboard', () => read('config/*/*.{yaml,json}')],

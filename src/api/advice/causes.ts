@@ -1,78 +1,23 @@
+/** The catalogue of causes. The `Cause` type, `kubectl raft explain` and docs/reference/causes.md come from it. */
 import type { Reason } from '../reasons.ts';
+import { logCauses } from './causes/logs.ts';
+import { absenteeCauses, guardCauses, memberCauses } from './causes/members.ts';
+import { networkCauses, reportCauses } from './causes/reports.ts';
 
-/** Causes in the members and their pods, more specific than any reason. */
-const memberCauses = [
-  'Starting',
-  'PodNotRunning',
-  'OutOfMemory',
-  'InitContainerFails',
-  'SidecarFails',
-  'PodNotStarted',
-  'PodSilent',
-  'PodsNotCreated',
-  'VolumesLost',
-  'MarkedRemoved',
-  'LeftOverMember',
-  'ReplicaNotCurrent',
-  'MessagesMissing',
-  'DataNotCompared',
-  'TooFewPods',
-  'ReplacementUnfinished',
-] as const;
+/** By where the evidence is. No name is in two groups, or is also a reason. */
+export const causeGroups = {
+  members: { title: 'Members and pods', causes: memberCauses },
+  absentees: { title: 'Pods that are not members', causes: absenteeCauses },
+  guard: { title: 'Disruption guard', causes: guardCauses },
+  reports: { title: 'Found by the plugin', causes: reportCauses },
+  network: { title: 'Services and network policies', causes: networkCauses },
+  logs: { title: 'Found in the log of a store', causes: logCauses },
+} as const;
 
-/** The same for the disruption guard. */
-const guardCauses = ['ControllerAsleep', 'OnlySeed'] as const;
+type Groups = typeof causeGroups;
 
-/** Causes that only the plugin can see. */
-const reportCauses = [
-  'StatusOutdated',
-  'PvcDeleting',
-  'PvcNotMounted',
-  'PodIpsChanged',
-  'PodDown',
-  'PodUnread',
-  'PodStaysOutside',
-  'MemberNotLive',
-  'MemberElsewhere',
-  'QuorumUncertain',
-  'VaultSealed',
-  'VaultUninitialized',
-  'StreamsUnhealthy',
-  'StreamsOffline',
-  'QueryFailed',
-  'EvidenceUnread',
-  'ServiceMissing',
-  'ServiceMissesPods',
-  'ServiceHidesPods',
-  'ServiceNotHeadless',
-  'PolicyBlocksPeers',
-  'PoliciesSelectPods',
-  'CertificateDue',
-  'PodsOutdated',
-  'SharedFailureDomain',
-  'ToleranceReduced',
-  'DeletionGuardInactive',
-  'CauseUnknown',
-] as const;
+/** The causes of one group, such as `CauseIn<'logs'>`. */
+export type CauseIn<Group extends keyof Groups> = { [Each in Group]: keyof Groups[Each]['causes'] }[Group];
 
-/** Causes that the plugin finds in a store's log. */
-const logCauses = [
-  'BadSetting',
-  'DiskFull',
-  'VolumeUnwritable',
-  'StartScriptFails',
-  'MemberRemoved',
-  'VolumeDamaged',
-  'VolumeEmpty',
-  'OtherCluster',
-  'OtherNamespace',
-  'DuplicateName',
-  'PeerUnreachable',
-  'PeerUnresolved',
-] as const;
-
-/** Why a finding exists: one of these, or else the reason of its condition, member or pod. */
-export type Cause =
-  | Reason
-  | (typeof logCauses)[number]
-  | (typeof memberCauses | typeof guardCauses | typeof reportCauses)[number];
+/** Why a finding exists: one of the catalogue, or else the reason of its condition, member or pod. */
+export type Cause = Reason | CauseIn<keyof Groups>;

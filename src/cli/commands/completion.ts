@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander';
 
-import { reasons } from '../../api/reasons.ts';
+import { glossaryNames } from '../../api/advice/glossary.ts';
 import { storeTypes } from '../../api/stores.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import type { Kubeconfig } from '../../kube/config/files.ts';
@@ -53,7 +53,7 @@ const argumentSources: Readonly<Record<string, readonly Source[]>> = {
   bypass: [clusters],
   lift: [clusters],
   restore: [clusters],
-  explain: [reasons],
+  explain: [glossaryNames],
   completion: [shells],
 };
 
