@@ -7,7 +7,7 @@ import type { Violation } from './source-rules.ts';
 
 const exceptions = [
   // It only decides whether a quotation needs a full stop.
-  'src/cli/report/pod-causes.ts reads a message',
+  'src/cli/diagnosis/pod-causes.ts reads a message',
   // Only a type: the NATS driver names a stream's step as data, because it alone knows the account and the server.
   'src/membership/model/user-command.ts advises below diagnose',
   // Static text, for a cluster without any RaftCluster.

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { dataOf } from '../../src/cli/report/data.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
-import type { Report } from '../../src/cli/report/report.ts';
+import type { Report } from '../../src/cli/diagnosis/report.ts';
 import { screenText } from '../../src/cli/report/screen.ts';
 import { reportText } from '../../src/cli/report/text.ts';
 import { BrokenStore } from './broken-store.ts';

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
-import { cutOffPods } from '../../src/cli/network/cut-off.ts';
-import { peerPortsOf } from '../../src/cli/network/peer-ports.ts';
-import type { Peer } from '../../src/cli/network/peers.ts';
-import { allows, allowsDns } from '../../src/cli/network/policy-rules.ts';
-import { namesService } from '../../src/cli/network/service-names.ts';
-import type { Report } from '../../src/cli/report/report.ts';
+import { cutOffPods } from '../../src/cli/diagnosis/network/cut-off.ts';
+import { peerPortsOf } from '../../src/cli/diagnosis/network/peer-ports.ts';
+import type { Peer } from '../../src/cli/diagnosis/network/peers.ts';
+import { allows, allowsDns } from '../../src/cli/diagnosis/network/policy-rules.ts';
+import { namesService } from '../../src/cli/diagnosis/network/service-names.ts';
+import type { Report } from '../../src/cli/diagnosis/report.ts';
 import { metadataOf } from './fake-cluster.ts';
 
 const spec = { containers: [{ name: 'vault', ports: [{ name: 'internal', containerPort: 8201 }] }] };

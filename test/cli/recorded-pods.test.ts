@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { Pod } from '../../src/cli/kube/snapshot.ts';
-import { podFailure } from '../../src/cli/report/pod-failure.ts';
+import { podFailure } from '../../src/cli/diagnosis/pod-failure.ts';
 import { projectPod } from '../../src/controller/cache/projections.ts';
 import { withFailing } from '../../src/controller/observe/failing-container.ts';
 import type * as k8s from '../../src/kube/models.ts';

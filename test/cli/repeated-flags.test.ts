@@ -8,7 +8,7 @@ import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import { status } from '../../src/cli/commands/status.ts';
 import { clusterFlags } from '../../src/cli/io/repeated-flags.ts';
 import { run } from '../../src/cli/program.ts';
-import { operationOf } from '../../src/cli/report/operation.ts';
+import { operationOf } from '../../src/cli/diagnosis/operation.ts';
 import { createClock } from '../../src/ports/clock.ts';
 import { etcd, etcdContainer, fakeCluster, metadataOf } from './fake-cluster.ts';
 import { screen } from './screen.ts';

@@ -1,8 +1,8 @@
 import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
 import type { Api } from '../kube/api.ts';
-import type { StoredCluster } from '../report/from-raft-cluster.ts';
-import type { DeletionGuard } from '../report/report.ts';
+import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { DeletionGuard } from '../diagnosis/report.ts';
 import { cachedReads } from './cached-reads.ts';
 import { checkDeletionGuards } from './guards.ts';
 

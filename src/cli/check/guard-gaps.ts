@@ -19,9 +19,9 @@ import {
 import { quoteCondition } from '../io/conditions.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { at, Forbidden, listAt } from '../kube/api.ts';
-import type { StoredCluster } from '../report/from-raft-cluster.ts';
-import { needsAttention, remedyFor } from '../report/operation.ts';
-import { conditionOf } from '../report/report.ts';
+import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import { needsAttention, remedyFor } from '../diagnosis/operation.ts';
+import { conditionOf } from '../diagnosis/report.ts';
 import type { Reads } from './cached-reads.ts';
 import type { Operator } from './installation.ts';
 import { namespaces } from './resources.ts';

@@ -7,11 +7,11 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import { podName } from '../../membership/model/observation.ts';
 import type { Api } from '../kube/api.ts';
 import { listPods } from '../kube/snapshot.ts';
-import type { StoredCluster } from '../report/from-raft-cluster.ts';
-import { found, merged, noteOf } from '../report/findings.ts';
-import { describePodFailure, podFailure } from '../report/pod-failure.ts';
-import { conditionOf } from '../report/report.ts';
-import { findAmong, memberFinding, quoted, storedFindings } from '../report/stored-findings.ts';
+import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import { found, merged, noteOf } from '../diagnosis/findings.ts';
+import { describePodFailure, podFailure } from '../diagnosis/pod-failure.ts';
+import { conditionOf } from '../diagnosis/report.ts';
+import { findAmong, memberFinding, quoted, storedFindings } from '../diagnosis/stored-findings.ts';
 import { unlessForbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 

@@ -3,7 +3,7 @@ import { deletingPvcsWarning } from '../../membership/views/volumes.ts';
 import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import { listPods } from '../kube/snapshot.ts';
-import { pvcsInUse } from '../report/deleting-pvcs.ts';
+import { pvcsInUse } from '../diagnosis/deleting-pvcs.ts';
 import { unlessForbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 

@@ -14,7 +14,7 @@ import type { Line } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 import { worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
-import { listDeletingPvcs } from '../report/deleting-pvcs.ts';
+import { listDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
 
 export interface CheckFlags {
   readonly pre?: true;

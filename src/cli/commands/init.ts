@@ -15,12 +15,12 @@ import { storeWords } from '../io/repeated-flags.ts';
 import { clientPortProblems } from '../inspect/client-port.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
-import { withEverySet } from '../report/access-advice.ts';
+import { withEverySet } from '../diagnosis/access-advice.ts';
 import { notesOf } from '../report/data.ts';
-import { reportFromPods } from '../report/from-pods.ts';
-import { automaticAdvice } from '../report/nats-setup.ts';
-import type { Report } from '../report/report.ts';
-import { tokenCommands } from '../report/vault-setup.ts';
+import { reportFromPods } from '../diagnosis/from-pods.ts';
+import { automaticAdvice } from '../diagnosis/nats-setup.ts';
+import type { Report } from '../diagnosis/report.ts';
+import { tokenCommands } from '../diagnosis/vault-setup.ts';
 import { Forbidden, textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 

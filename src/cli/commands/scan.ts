@@ -13,15 +13,15 @@ import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { viaStatefulSets } from '../io/steps.ts';
 import type { Line } from '../io/terminal.ts';
-import { withEverySet } from '../report/access-advice.ts';
+import { withEverySet } from '../diagnosis/access-advice.ts';
 import { dataOf } from '../report/data.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
-import { found, isCause, noteOf, orNoStep } from '../report/findings.ts';
-import { reportFromPods } from '../report/from-pods.ts';
+import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
+import { found, isCause, noteOf, orNoStep } from '../diagnosis/findings.ts';
+import { reportFromPods } from '../diagnosis/from-pods.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
-import { withReplacements } from '../unfinished/replacements.ts';
-import type { Report } from '../report/report.ts';
-import { verdictOf } from '../report/verdict.ts';
+import { withReplacements } from '../diagnosis/replacements.ts';
+import type { Report } from '../diagnosis/report.ts';
+import { verdictOf } from '../diagnosis/verdict.ts';
 import type { Session } from '../kube/session.ts';
 
 export interface ScanFlags {

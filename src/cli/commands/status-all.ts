@@ -9,11 +9,11 @@ import type { Verdict } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { dataOf } from '../report/data.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
-import { readRaftCluster, reportFromRaftCluster } from '../report/from-raft-cluster.ts';
+import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
+import { readRaftCluster, reportFromRaftCluster } from '../diagnosis/from-raft-cluster.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
-import { withReplacements } from '../unfinished/replacements.ts';
-import type { Report } from '../report/report.ts';
+import { withReplacements } from '../diagnosis/replacements.ts';
+import type { Report } from '../diagnosis/report.ts';
 
 /** One row for each RaftCluster, as `kubectl get` without a name. Only the API server is queried. */
 export async function statusOfAll(session: Session, allNamespaces: boolean): Promise<Verdict> {

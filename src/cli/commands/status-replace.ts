@@ -10,8 +10,8 @@ import type { Replacement } from '../replace/plan/preview.ts';
 import { readSubject } from '../replace/read/subject.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
 import { dataOf } from '../report/data.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../report/deleting-pvcs.ts';
-import { reportFromPods } from '../report/from-pods.ts';
+import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
+import { reportFromPods } from '../diagnosis/from-pods.ts';
 
 export interface PreviewFlags extends StoreFlags {
   readonly replace?: string;

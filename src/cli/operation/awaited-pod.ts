@@ -2,7 +2,7 @@ import type { OtherCommand } from '../../api/advice/command.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import { sentences } from '../../api/advice/text.ts';
-import { describePodFailure, podFailure } from '../report/pod-failure.ts';
+import { describePodFailure, podFailure } from '../diagnosis/pod-failure.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import type { Poll } from './store.ts';
 

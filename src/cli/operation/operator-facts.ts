@@ -15,9 +15,9 @@ import { Refusal } from '../io/outcome.ts';
 import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { readRaftCluster } from '../report/from-raft-cluster.ts';
-import type { StoredCluster } from '../report/from-raft-cluster.ts';
-import { conditionOf } from '../report/report.ts';
+import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import { conditionOf } from '../diagnosis/report.ts';
 
 export interface Operator extends OperatorFacts {
   /** Why the RaftCluster is stalled, if it is. */

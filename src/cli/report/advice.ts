@@ -6,12 +6,12 @@ import { hasCommand, nextStep, ranked } from '../../api/advice/ranking.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
-import { spreadingFindings } from './failure-domains.ts';
-import { found, isCause, labelled, withoutDetails } from './findings.ts';
-import type { ReportFinding } from './findings.ts';
-import { lookAtMember } from './look.ts';
-import { guardFinding } from './operation.ts';
-import type { Report } from './report.ts';
+import { spreadingFindings } from '../diagnosis/failure-domains.ts';
+import { found, isCause, labelled, withoutDetails } from '../diagnosis/findings.ts';
+import type { ReportFinding } from '../diagnosis/findings.ts';
+import { lookAtMember } from '../diagnosis/look.ts';
+import { guardFinding } from '../diagnosis/operation.ts';
+import type { Report } from '../diagnosis/report.ts';
 
 /** Only `step` has a command. */
 interface Advice {

@@ -7,9 +7,9 @@ import { hasCommand, nextStep } from '../../api/advice/ranking.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { allFindings, withLook } from './advice.ts';
-import { isCause, noteOf } from './findings.ts';
-import type { ReportFinding } from './findings.ts';
-import type { Report } from './report.ts';
+import { isCause, noteOf } from '../diagnosis/findings.ts';
+import type { ReportFinding } from '../diagnosis/findings.ts';
+import type { Report } from '../diagnosis/report.ts';
 
 /** `Words` is `string` once it is printed. */
 export interface ReportData<Words = string> extends Omit<Report, 'summary' | 'findings' | 'headlines' | 'staleness'> {

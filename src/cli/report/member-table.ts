@@ -5,8 +5,8 @@ import type { Span } from '../io/layout.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { screenSize, table } from '../io/terminal.ts';
 import type { Line } from '../io/terminal.ts';
-import type { MemberReport } from './members.ts';
-import type { Report } from './report.ts';
+import type { MemberReport } from '../diagnosis/members.ts';
+import type { Report } from '../diagnosis/report.ts';
 
 /** A member, or a pod that is not known to be one. */
 type Row = Pick<MemberReport, 'name' | 'podStatus'> & Partial<MemberReport>;

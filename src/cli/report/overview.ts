@@ -6,7 +6,7 @@ import { stores } from '../../api/stores.ts';
 import { table } from '../io/terminal.ts';
 import type { Line } from '../io/terminal.ts';
 import { summaryOf } from './data.ts';
-import type { Report } from './report.ts';
+import type { Report } from '../diagnosis/report.ts';
 
 type Row = Parameters<typeof table>[0][number];
 type Named = Pick<Report, 'namespace' | 'name' | 'store'>;

@@ -5,9 +5,9 @@ import { withPaths } from '../../api/links.ts';
 import { beginningsOf } from '../io/layout.ts';
 import type { Line } from '../io/terminal.ts';
 import { adviceOf, lastResort } from './advice.ts';
-import { noteOf } from './findings.ts';
+import { noteOf } from '../diagnosis/findings.ts';
 import { briefTable } from './member-table.ts';
-import type { Report } from './report.ts';
+import type { Report } from '../diagnosis/report.ts';
 import { countLines, headline, paragraphs, removalTable, reportText } from './text.ts';
 
 /** Whether these lines fit on what is left of the screen. */

@@ -5,10 +5,10 @@ import { describeTolerances } from '../../api/failure-domains.ts';
 import { formatDuration } from '../../page/time.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { summaryOf } from './data.ts';
-import { spreadingFindings } from './failure-domains.ts';
-import { noteOf } from './findings.ts';
+import { spreadingFindings } from '../diagnosis/failure-domains.ts';
+import { noteOf } from '../diagnosis/findings.ts';
 import { fullTable } from './member-table.ts';
-import type { Report } from './report.ts';
+import type { Report } from '../diagnosis/report.ts';
 import { table } from '../io/terminal.ts';
 import type { Line } from '../io/terminal.ts';
 

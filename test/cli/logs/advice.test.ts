@@ -4,7 +4,7 @@ import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
 import { Forbidden } from '../../../src/cli/kube/api.ts';
 import type { LogTail } from '../../../src/cli/kube/api.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
-import { withLogs } from '../../../src/cli/logs/logs.ts';
+import { withLogs } from '../../../src/cli/diagnosis/logs/logs.ts';
 import { dataOf } from '../../../src/cli/report/data.ts';
 import type { ReportData } from '../../../src/cli/report/data.ts';
 import { screenText } from '../../../src/cli/report/screen.ts';

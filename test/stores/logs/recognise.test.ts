@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
 import { stores } from '../../../src/api/stores.ts';
-import { logFormats } from '../../../src/cli/logs/logged-cause.ts';
+import { logFormats } from '../../../src/cli/diagnosis/logs/logged-cause.ts';
 import { matchesIn } from '../../../src/stores/common/log.ts';
 import type { Run } from '../../../src/stores/common/log.ts';
 import { etcdLog } from '../../../src/stores/etcd/log.ts';

@@ -4,8 +4,8 @@ import { basename, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
 import type { StoreType } from '../../../src/api/stores.ts';
-import { logFormats, loggedCauses } from '../../../src/cli/logs/logged-cause.ts';
-import type { LoggedCause } from '../../../src/cli/logs/logged-cause.ts';
+import { logFormats, loggedCauses } from '../../../src/cli/diagnosis/logs/logged-cause.ts';
+import type { LoggedCause } from '../../../src/cli/diagnosis/logs/logged-cause.ts';
 import type { Run } from '../../../src/stores/common/log.ts';
 
 export interface Recording extends Run {

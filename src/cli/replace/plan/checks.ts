@@ -21,7 +21,7 @@ import type { RolloutContext } from '../../../membership/plan/disruption/rollout
 import { showsContact } from '../../../membership/state/signs-of-life.ts';
 import { holdingsOf, unsupportedIn } from '../../../membership/views/replicas.ts';
 import { quoteCondition } from '../../io/conditions.ts';
-import { conditionOf } from '../../report/report.ts';
+import { conditionOf } from '../../diagnosis/report.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
 import { possiblyRemoved } from '../read/removed-pods.ts';

@@ -6,7 +6,7 @@ import { podOfMember } from '../../../membership/model/identity.ts';
 import type { SetFacts } from '../../../membership/model/observation.ts';
 import { asRollout, planRestart } from '../../../membership/plan/disruption/restart/restart.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
-import { startFindings } from '../../report/vault-setup.ts';
+import { startFindings } from '../../diagnosis/vault-setup.ts';
 import { stateOfAwaited } from '../../operation/awaited-pod.ts';
 import type { Poll } from '../../operation/store.ts';
 import { blockingVoter, managesLearner } from '../plan/etcd.ts';

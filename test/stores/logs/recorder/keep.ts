@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname } from 'node:path';
 
-import { tail } from '../../../../src/cli/logs/logged-cause.ts';
+import { tail } from '../../../../src/cli/diagnosis/logs/logged-cause.ts';
 import { served } from '../../../testbed/node-agent/container-logs.ts';
 import { waitUntil } from '../../../testbed/wait-until.ts';
 import { expectedCause } from '../expected.ts';

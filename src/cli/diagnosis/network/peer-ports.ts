@@ -1,8 +1,8 @@
-import { stores } from '../../api/stores.ts';
-import type { StoreType } from '../../api/stores.ts';
-import { Container } from '../../controller/observe/container.ts';
-import { servers } from '../../controller/observe/servers.ts';
-import { portIn } from '../discover/hints.ts';
+import { stores } from '../../../api/stores.ts';
+import type { StoreType } from '../../../api/stores.ts';
+import { Container } from '../../../controller/observe/container.ts';
+import { servers } from '../../../controller/observe/servers.ts';
+import { portIn } from '../../discover/hints.ts';
 import type { Peer } from './peers.ts';
 
 type PeerPorts = (container: Container, isJoining: boolean) => readonly number[];

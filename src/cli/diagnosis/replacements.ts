@@ -15,10 +15,10 @@ import { findPod, isHeld } from '../replace/hold.ts';
 import { parseRecords, recordLifetime } from '../replace/record.ts';
 import type { ReplacementRecord } from '../replace/record.ts';
 import { inOrder } from '../replace/request.ts';
-import { found, withVia } from '../report/findings.ts';
-import type { Report } from '../report/report.ts';
-import { optionalRead } from '../report/unread.ts';
-import { verdictOf } from '../report/verdict.ts';
+import { found, withVia } from './findings.ts';
+import type { Report } from './report.ts';
+import { optionalRead } from './unread.ts';
+import { verdictOf } from './verdict.ts';
 
 interface Unfinished {
   readonly pod: string;

@@ -1,10 +1,10 @@
 /** What the governing Services and the network policies say about a store that is not healthy. */
-import { ranked } from '../../api/advice/ranking.ts';
-import { sentences } from '../../api/advice/text.ts';
-import type { Session } from '../kube/session.ts';
-import type { Snapshot } from '../kube/snapshot.ts';
-import { found } from '../report/findings.ts';
-import type { Report } from '../report/report.ts';
+import { ranked } from '../../../api/advice/ranking.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import type { Session } from '../../kube/session.ts';
+import type { Snapshot } from '../../kube/snapshot.ts';
+import { found } from '../findings.ts';
+import type { Report } from '../report.ts';
 import { cutOffPods, showsLostPeer } from './cut-off.ts';
 import { peersOf } from './peers.ts';
 import { checkPolicies } from './policies.ts';

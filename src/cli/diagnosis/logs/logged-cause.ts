@@ -1,11 +1,11 @@
 /** Which line of a log explains its pod, given what Kubernetes says about the peers. */
-import type { StoreType } from '../../api/stores.ts';
-import { matchesIn } from '../../stores/common/log.ts';
-import type { LogCause, LogFormat, Run } from '../../stores/common/log.ts';
-import { etcdLog } from '../../stores/etcd/log.ts';
-import { natsLog } from '../../stores/nats/log.ts';
-import { vaultLog } from '../../stores/vault/log.ts';
-import { weaviateLog } from '../../stores/weaviate/log.ts';
+import type { StoreType } from '../../../api/stores.ts';
+import { matchesIn } from '../../../stores/common/log.ts';
+import type { LogCause, LogFormat, Run } from '../../../stores/common/log.ts';
+import { etcdLog } from '../../../stores/etcd/log.ts';
+import { natsLog } from '../../../stores/nats/log.ts';
+import { vaultLog } from '../../../stores/vault/log.ts';
+import { weaviateLog } from '../../../stores/weaviate/log.ts';
 
 /** Only for the stores whose errors were recorded from real servers (test/stores/logs). */
 export const logFormats: Readonly<Partial<Record<StoreType, LogFormat>>> = {

@@ -2,17 +2,17 @@
  * The advice for causes that logs show. A log only chooses among steps: it removes some, and adds none that acts without checks of
  * its own. Any other step that deletes something keeps its condition.
  */
-import { evidenceOf } from '../../api/advice/finding.ts';
-import { ranked } from '../../api/advice/ranking.ts';
-import type { Step } from '../../api/advice/step.ts';
-import { evidence, text } from '../../api/advice/text.ts';
-import { someOf } from '../../api/text.ts';
-import { dataPolicyOf } from '../../membership/data/policies.ts';
-import type { LogCause } from '../../stores/common/log.ts';
-import { drivers } from '../../stores/drivers.ts';
-import { found, isEmpty } from '../report/findings.ts';
-import type { ReportFinding } from '../report/findings.ts';
-import type { Report } from '../report/report.ts';
+import { evidenceOf } from '../../../api/advice/finding.ts';
+import { ranked } from '../../../api/advice/ranking.ts';
+import type { Step } from '../../../api/advice/step.ts';
+import { evidence, text } from '../../../api/advice/text.ts';
+import { someOf } from '../../../api/text.ts';
+import { dataPolicyOf } from '../../../membership/data/policies.ts';
+import type { LogCause } from '../../../stores/common/log.ts';
+import { drivers } from '../../../stores/drivers.ts';
+import { found, isEmpty } from '../findings.ts';
+import type { ReportFinding } from '../findings.ts';
+import type { Report } from '../report.ts';
 import type { ContainerRun } from './containers.ts';
 import type { LoggedCause } from './logged-cause.ts';
 import { remedies } from './remedies.ts';

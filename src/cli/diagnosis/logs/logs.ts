@@ -1,12 +1,12 @@
 /** Adds to a report what the logs of its failing containers show. The verdict stays, and no other command reads a log. */
-import type { Step } from '../../api/advice/step.ts';
-import type { Settings } from '../../membership/model/settings.ts';
-import type { LogFormat } from '../../stores/common/log.ts';
-import type { Session } from '../kube/session.ts';
-import type { Snapshot } from '../kube/snapshot.ts';
-import { inNameOrder, merged } from '../report/findings.ts';
-import type { Report } from '../report/report.ts';
-import { optionalRead, withUnread } from '../report/unread.ts';
+import type { Step } from '../../../api/advice/step.ts';
+import type { Settings } from '../../../membership/model/settings.ts';
+import type { LogFormat } from '../../../stores/common/log.ts';
+import type { Session } from '../../kube/session.ts';
+import type { Snapshot } from '../../kube/snapshot.ts';
+import { inNameOrder, merged } from '../findings.ts';
+import type { Report } from '../report.ts';
+import { optionalRead, withUnread } from '../unread.ts';
 import { withLogAdvice } from './advice.ts';
 import type { Explained } from './advice.ts';
 import { isFailing, storeContainers } from './containers.ts';

@@ -1,10 +1,10 @@
 /** Faults that the pods' own spec shows. They cost no request. */
-import { ranked } from '../../api/advice/ranking.ts';
-import type { Snapshot } from '../kube/snapshot.ts';
-import type { Report } from '../report/report.ts';
-import { verdictOf } from '../report/verdict.ts';
+import { ranked } from '../../../api/advice/ranking.ts';
+import type { Snapshot } from '../../kube/snapshot.ts';
+import type { Report } from '../report.ts';
+import { verdictOf } from '../verdict.ts';
 import { podIpFindings } from './pod-ips.ts';
-import { serverPods } from '../kube/server-pods.ts';
+import { serverPods } from '../../kube/server-pods.ts';
 import { unmountedPvcFindings } from './unmounted-pvcs.ts';
 
 export function withSetup(report: Report, snapshot: Snapshot): Report {

@@ -1,7 +1,7 @@
-import type { Finding } from '../../api/advice/finding.ts';
-import { joinWindow } from '../../membership/assess/non-members.ts';
-import { isCause } from '../report/findings.ts';
-import type { Report } from '../report/report.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import { joinWindow } from '../../../membership/assess/non-members.ts';
+import { isCause } from '../findings.ts';
+import type { Report } from '../report.ts';
 import type { Peer } from './peers.ts';
 
 /** These causes say only what is the case. Any other, also one that is added later, is better than a guess at the network. */

@@ -1,11 +1,11 @@
 /** Vault and OpenBao keep dialling a member's first address, so members that go by their pods' IPs lose each other. */
-import type { Finding } from '../../api/advice/finding.ts';
-import { step } from '../../api/advice/step.ts';
-import { sentences } from '../../api/advice/text.ts';
-import { at, listAt, textAt } from '../kube/api.ts';
-import { found } from '../report/findings.ts';
-import type { Report } from '../report/report.ts';
-import type { ServerPod } from '../kube/server-pods.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import { step } from '../../../api/advice/step.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import { at, listAt, textAt } from '../../kube/api.ts';
+import { found } from '../findings.ts';
+import type { Report } from '../report.ts';
+import type { ServerPod } from '../../kube/server-pods.ts';
 
 const variables = ['VAULT_CLUSTER_ADDR', 'BAO_CLUSTER_ADDR'];
 const guide = 'docs/stores/vault.md#members-with-ip-addresses';

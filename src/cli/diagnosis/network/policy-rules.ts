@@ -1,10 +1,10 @@
 /** The rules of networking.k8s.io/v1 for pods of one namespace. What cannot be evaluated counts as allowed. */
 import { BlockList, isIP } from 'node:net';
 
-import { dnsPodPorts } from '../../api/advice/commands/network.ts';
-import { matchesSelector } from '../../controller/cache/labels.ts';
-import type * as k8s from '../../kube/models.ts';
-import { at, listAt } from '../kube/api.ts';
+import { dnsPodPorts } from '../../../api/advice/commands/network.ts';
+import { matchesSelector } from '../../../controller/cache/labels.ts';
+import type * as k8s from '../../../kube/models.ts';
+import { at, listAt } from '../../kube/api.ts';
 import type { Peer } from './peers.ts';
 
 export type Direction = 'Ingress' | 'Egress';

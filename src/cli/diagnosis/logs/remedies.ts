@@ -1,11 +1,11 @@
 /** What each cause in a log is called, and what to do about it. */
-import { step } from '../../api/advice/step.ts';
-import type { Step } from '../../api/advice/step.ts';
-import { dataPolicyOf } from '../../membership/data/policies.ts';
-import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
-import type { LogCause } from '../../stores/common/log.ts';
-import { drivers } from '../../stores/drivers.ts';
-import type { Report } from '../report/report.ts';
+import { step } from '../../../api/advice/step.ts';
+import type { Step } from '../../../api/advice/step.ts';
+import { dataPolicyOf } from '../../../membership/data/policies.ts';
+import { setNameOf } from '../../../membership/diagnose/pods/not-running.ts';
+import type { LogCause } from '../../../stores/common/log.ts';
+import { drivers } from '../../../stores/drivers.ts';
+import type { Report } from '../report.ts';
 import type { ContainerRun } from './containers.ts';
 
 /** The pods with one cause, and the first of them. */

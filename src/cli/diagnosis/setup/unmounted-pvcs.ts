@@ -1,13 +1,13 @@
 /** A store that writes to its container instead of its PVC looks healthy until the pods restart. */
-import type { Finding } from '../../api/advice/finding.ts';
-import { step } from '../../api/advice/step.ts';
-import { sentences } from '../../api/advice/text.ts';
-import type { StoreType } from '../../api/stores.ts';
-import { someOf } from '../../api/text.ts';
-import { dataPathsOf, mountAt } from '../../controller/observe/data-location.ts';
-import { at, listAt, textAt } from '../kube/api.ts';
-import { found } from '../report/findings.ts';
-import type { ServerPod } from '../kube/server-pods.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import { step } from '../../../api/advice/step.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import type { StoreType } from '../../../api/stores.ts';
+import { someOf } from '../../../api/text.ts';
+import { dataPathsOf, mountAt } from '../../../controller/observe/data-location.ts';
+import { at, listAt, textAt } from '../../kube/api.ts';
+import { found } from '../findings.ts';
+import type { ServerPod } from '../../kube/server-pods.ts';
 
 const transient = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI'] as const;
 

@@ -1,12 +1,12 @@
-import type { Cause } from '../../api/advice/causes.ts';
-import type { Finding } from '../../api/advice/finding.ts';
-import type { Step } from '../../api/advice/step.ts';
-import type { StoreType } from '../../api/stores.ts';
-import { unpackLabels } from '../../controller/cache/labels.ts';
-import type { CachedSet } from '../../controller/cache/projections.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
-import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import type { Report } from '../report/report.ts';
+import type { Cause } from '../../../api/advice/causes.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import type { Step } from '../../../api/advice/step.ts';
+import type { StoreType } from '../../../api/stores.ts';
+import { unpackLabels } from '../../../controller/cache/labels.ts';
+import type { CachedSet } from '../../../controller/cache/projections.ts';
+import { desiredPodsOf } from '../../../membership/model/observation.ts';
+import type { Pod, Snapshot } from '../../kube/snapshot.ts';
+import type { Report } from '../report.ts';
 
 /** The pods of a store that have to reach each other. */
 export interface Peers {

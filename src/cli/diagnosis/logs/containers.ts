@@ -1,15 +1,15 @@
 /** The store's own container in each pod, and whose log may say why the store is not healthy. */
-import type { Command } from '../../api/advice/command.ts';
-import { storeAmong } from '../../controller/observe/failing-container.ts';
-import type * as k8s from '../../kube/models.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
-import type { Settings } from '../../membership/model/settings.ts';
-import { parseTime } from '../../ports/wall-time.ts';
-import { at, listAt, textAt } from '../kube/api.ts';
-import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import { responds } from '../report/members.ts';
-import { podFailure } from '../report/pod-failure.ts';
-import type { Report } from '../report/report.ts';
+import type { Command } from '../../../api/advice/command.ts';
+import { storeAmong } from '../../../controller/observe/failing-container.ts';
+import type * as k8s from '../../../kube/models.ts';
+import { desiredPodsOf } from '../../../membership/model/observation.ts';
+import type { Settings } from '../../../membership/model/settings.ts';
+import { parseTime } from '../../../ports/wall-time.ts';
+import { at, listAt, textAt } from '../../kube/api.ts';
+import type { Pod, Snapshot } from '../../kube/snapshot.ts';
+import { responds } from '../members.ts';
+import { podFailure } from '../pod-failure.ts';
+import type { Report } from '../report.ts';
 import type { Peer } from './logged-cause.ts';
 
 export interface StoreContainer extends Peer {

@@ -1,9 +1,9 @@
-import type { Finding } from '../../api/advice/finding.ts';
-import { Container } from '../../controller/observe/container.ts';
-import { configMaps } from '../../kube/resource.ts';
-import { at } from '../kube/api.ts';
-import type { Api } from '../kube/api.ts';
-import { optionalRead } from '../report/unread.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import { Container } from '../../../controller/observe/container.ts';
+import { configMaps } from '../../../kube/resource.ts';
+import { at } from '../../kube/api.ts';
+import type { Api } from '../../kube/api.ts';
+import { optionalRead } from '../unread.ts';
 import type { Peer, Peers } from './peers.ts';
 
 /** Whether pods address each other by the DNS names of their governing Service, and not by IP or through other Services. */
