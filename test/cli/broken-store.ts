@@ -4,8 +4,9 @@ import type { Inspection } from '../../src/cli/inspect/inspect.ts';
 import { textAt } from '../../src/cli/kube/api.ts';
 import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
 import type { Pod, Snapshot } from '../../src/cli/kube/snapshot.ts';
-import { reportFromPods } from '../../src/cli/diagnosis/from-pods.ts';
-import { reportFromRaftCluster } from '../../src/cli/diagnosis/from-raft-cluster.ts';
+import { withVerdict } from '../../src/cli/diagnosis/diagnose-store.ts';
+import { diagnosisFromPods } from '../../src/cli/diagnosis/from-pods.ts';
+import { diagnosisFromRaftCluster } from '../../src/cli/diagnosis/from-raft-cluster.ts';
 import type { Report } from '../../src/cli/diagnosis/report.ts';
 import { projectPod } from '../../src/controller/cache/projections.ts';
 import type { CachedSet } from '../../src/controller/cache/projections.ts';
@@ -84,14 +85,16 @@ export class BrokenStore {
       const status = kind === 'RaftCluster' ? world.status : older;
       const members = Object.keys(sets).map((statefulSet) => ({ statefulSet }));
       const spec = raftClusterSpec.parse({ store: { type }, members, ...guards });
-      return reportFromRaftCluster({ name: 'arc', generation: world.generation, spec, status }, snapshot);
+      return withVerdict(
+        diagnosisFromRaftCluster({ name: 'arc', generation: world.generation, spec, status }, snapshot),
+      );
     }
     // The plugin has no history.
     world.spec({ scaleDownGuard: 'Off', disruptionGuard: undefined, deletionGuard: undefined });
     world.status = {};
     world.memory = newMemory(world.uid, world.monotonic, 0);
     const [set] = snapshot.sets.values();
-    return reportFromPods({
+    const inspection = {
       context: world.context(),
       status: world.reconcile().status,
       snapshot,
@@ -100,7 +103,8 @@ export class BrokenStore {
       unreached: new Map(),
       readErrors: [],
       skipped: [],
-    } as unknown as Inspection);
+    } as unknown as Inspection;
+    return withVerdict(diagnosisFromPods(inspection));
   }
 
   snapshot(): Snapshot {

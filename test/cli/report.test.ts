@@ -4,7 +4,8 @@ import { raftClusterSpec, raftClusterStatus } from '../../src/api/raftcluster.ts
 import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
 import { dataOf } from '../../src/cli/report/data.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
-import { reportFromRaftCluster } from '../../src/cli/diagnosis/from-raft-cluster.ts';
+import { withVerdict } from '../../src/cli/diagnosis/diagnose-store.ts';
+import { diagnosisFromRaftCluster } from '../../src/cli/diagnosis/from-raft-cluster.ts';
 import { reportText } from '../../src/cli/report/text.ts';
 import { projectPod, projectSet } from '../../src/controller/cache/projections.ts';
 import { screen } from './screen.ts';
@@ -66,7 +67,9 @@ function reportOf({ replicas = 3, pods = replicas, last, status, spec, places }:
       ...status,
     }),
   };
-  return reportFromRaftCluster(cluster, snapshotOf('demo', [set], new Map(existing.map((pod) => [pod.name, pod]))));
+  return withVerdict(
+    diagnosisFromRaftCluster(cluster, snapshotOf('demo', [set], new Map(existing.map((pod) => [pod.name, pod])))),
+  );
 }
 
 /** As `-o json` prints it. */

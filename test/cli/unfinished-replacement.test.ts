@@ -5,8 +5,9 @@ import { statusOfAll } from '../../src/cli/commands/status-all.ts';
 import { status } from '../../src/cli/commands/status.ts';
 import { inspectNamed } from '../../src/cli/inspect/inspect.ts';
 import type { Session } from '../../src/cli/kube/session.ts';
-import { reportFromPods } from '../../src/cli/diagnosis/from-pods.ts';
-import { withReplacements } from '../../src/cli/diagnosis/replacements.ts';
+import { diagnosisFromPods } from '../../src/cli/diagnosis/from-pods.ts';
+import type { Subject } from '../../src/cli/diagnosis/subject.ts';
+import { checkReplacements } from '../../src/cli/diagnosis/replacements.ts';
 import { drop, markDeleted, store } from './replace/world/api-server.ts';
 import type { Setup } from './replace/world/state.ts';
 import { pause, World } from './replace/world/world.ts';
@@ -132,9 +133,11 @@ test('a new pod that does not start keeps its own cause', async () => {
 test('a run that finishes during the query is no finding', async () => {
   const world = await interruptedAfter('etcd remove');
   const inspection = await inspected(world);
-  const report = reportFromPods(inspection);
+  const report = diagnosisFromPods(inspection);
   await world.replace('db-1');
-  expect(await withReplacements(world.session().session, report, inspection)).toBe(report);
+  expect(
+    await checkReplacements(report, { session: world.session().session, snapshot: inspection.snapshot } as Subject),
+  ).toBe(report);
 });
 
 test('without the permission to read the Lease, a hold is a remark until its deadline', async () => {

@@ -17,7 +17,7 @@ import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { withEverySet } from '../diagnosis/access-advice.ts';
 import { notesOf } from '../report/data.ts';
-import { reportFromPods } from '../diagnosis/from-pods.ts';
+import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
 import { automaticAdvice } from '../diagnosis/nats-setup.ts';
 import type { Report } from '../diagnosis/report.ts';
 import { tokenCommands } from '../diagnosis/vault-setup.ts';
@@ -36,7 +36,7 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   const inspection = await inspectNamed(session, { named: targets.names, flags, isForManifest: true });
   const { discovered, context } = inspection;
   const retry = ['init', ...(flags.guards ? ['--guards'] : [])];
-  const report = reportFromPods(inspection, retry);
+  const report = await diagnoseStore(session, { inspection, retry }, { isQuick: true });
   if (report.usesRaft === false) {
     const { advice = '' } = profiles[report.store].withoutRaft ?? {};
     throw new CommandError(sentences(...notesOf(report), 'It has no voters to manage.', advice));

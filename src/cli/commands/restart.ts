@@ -13,7 +13,7 @@ import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { notesOf } from '../report/data.ts';
-import { reportFromPods } from '../diagnosis/from-pods.ts';
+import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
 import { firstPoll } from '../operation/first-poll.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
 import { leasesOf, requireFree } from '../operation/lease.ts';
@@ -82,7 +82,7 @@ async function planAndRun(
   };
   terminal.progress('Querying pods...');
   const inspection = await inspectNamed(session, { named, flags });
-  const found = reportFromPods(inspection);
+  const found = await diagnoseStore(session, { inspection }, { isQuick: true });
   if (found.usesRaft === false)
     throw new Refusal(sentences(...notesOf(found), 'It has no quorum to protect. Restart it with kubectl.'));
   const store = new Store(session, inspection, named, flags.dataDir);

@@ -2,6 +2,7 @@ import type { Message } from '../../api/advice/message.ts';
 import { hasCommand, nextStep } from '../../api/advice/ranking.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
+import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { raftClustersIfAny } from '../discover/raft-clusters.ts';
 import { groupsIn } from '../discover/workloads.ts';
@@ -11,17 +12,14 @@ import type { Verdict } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
 import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { viaStatefulSets } from '../io/steps.ts';
 import type { Line } from '../io/terminal.ts';
-import { withEverySet } from '../diagnosis/access-advice.ts';
 import { dataOf } from '../report/data.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
 import { found, isCause, noteOf, orNoStep } from '../diagnosis/findings.ts';
-import { reportFromPods } from '../diagnosis/from-pods.ts';
+import { cachedReads } from '../check/cached-reads.ts';
+import { diagnoseStore, withVerdict } from '../diagnosis/diagnose-store.ts';
+import type { Subject } from '../diagnosis/subject.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
-import { withReplacements } from '../diagnosis/replacements.ts';
 import type { Report } from '../diagnosis/report.ts';
-import { verdictOf } from '../diagnosis/verdict.ts';
 import type { Session } from '../kube/session.ts';
 
 export interface ScanFlags {
@@ -35,7 +33,8 @@ const concurrency = 8;
 /** What is listed once for each namespace. */
 interface Listed {
   readonly pods: Snapshot['pods'];
-  readonly deleting: ReadonlySet<string>;
+  readonly raftClusters: readonly RaftClusterObject[];
+  readonly lists: Subject['lists'];
 }
 
 /** Text rows are printed as they arrive. JSON and YAML are one document, in the order of the StatefulSets. */
@@ -43,13 +42,16 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
   const { api, terminal, output } = session;
   const namespace = flags.allNamespaces ? undefined : session.namespace;
   terminal.progress('Listing StatefulSets...');
-  const groups = groupsIn(
-    ...(await Promise.all([api.list(statefulSets, { namespace }), raftClustersIfAny(api, namespace)])),
-  );
+  const [sets, raftClusters] = await Promise.all([
+    api.list(statefulSets, { namespace }),
+    raftClustersIfAny(api, namespace),
+  ]);
+  const groups = groupsIn(sets, raftClusters);
   const listed = new Map<string, Promise<Listed>>();
   const list = async (name: string) => ({
     pods: await listPods(api, name),
-    deleting: await listDeletingPvcs(api, name),
+    raftClusters: raftClusters.filter(({ metadata }) => metadata.namespace === name),
+    lists: cachedReads(api),
   });
   const listedIn = async (name: string) => {
     const result = listed.get(name) ?? list(name);
@@ -90,7 +92,7 @@ async function reportOn(
   const [{ set, type }] = group;
   const { namespace, name } = set;
   try {
-    const { pods, deleting } = await listedIn(namespace);
+    const { pods, raftClusters, lists } = await listedIn(namespace);
     const inspection = await inspect(session, {
       group,
       named: [],
@@ -98,13 +100,12 @@ async function reportOn(
       flags: {},
       mayUseSecrets: useSecrets === true,
     });
-    const site = { snapshot: inspection.snapshot, via: viaStatefulSets(withEverySet(inspection)) };
-    return withDeletingPvcs(await withReplacements(session, reportFromPods(inspection), site), deleting, pods);
+    return await diagnoseStore(session, { inspection, raftClusters }, { isQuick: true, lists });
   } catch (error) {
     const about = { namespace, name, store: type, statefulSets: group.map((each) => each.set.name) };
     const finding = orNoStep(found('Access', 'QueryFailed', messageOf(error)), 'The plugin has not seen the store.');
-    const conclusion = verdictOf([{ verdict: 'unknown', text: 'Cannot query the pods.' }]);
-    return { ...about, ...conclusion, members: [], findings: [finding] };
+    const headlines = [{ verdict: 'unknown', text: 'Cannot query the pods.' } as const];
+    return withVerdict({ ...about, headlines, members: [], findings: [finding] });
   }
 }
 

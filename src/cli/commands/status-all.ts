@@ -9,10 +9,10 @@ import type { Verdict } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { dataOf } from '../report/data.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
-import { readRaftCluster, reportFromRaftCluster } from '../diagnosis/from-raft-cluster.ts';
+import { cachedReads } from '../check/cached-reads.ts';
+import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
-import { withReplacements } from '../diagnosis/replacements.ts';
 import type { Report } from '../diagnosis/report.ts';
 
 /** One row for each RaftCluster, as `kubectl get` without a name. Only the API server is queried. */
@@ -44,11 +44,8 @@ export async function statusOfAll(session: Session, allNamespaces: boolean): Pro
 /** A RaftCluster that cannot be read is reported as an error, and does not hide the others. */
 async function reportsIn(session: Session, namespace: string, objects: readonly RaftClusterObject[]) {
   const { api, terminal } = session;
-  const [sets, pods, deleting] = await Promise.all([
-    api.list(statefulSets, { namespace }),
-    listPods(api, namespace),
-    listDeletingPvcs(api, namespace),
-  ]);
+  const lists = cachedReads(api);
+  const [sets, pods] = await Promise.all([api.list(statefulSets, { namespace }), listPods(api, namespace)]);
   const reports = objects.map(async (object) => {
     try {
       const cluster = readRaftCluster(object);
@@ -60,8 +57,7 @@ async function reportsIn(session: Session, namespace: string, objects: readonly 
         own.map((set) => projectSet(set)),
         pods,
       );
-      const report = await withReplacements(session, reportFromRaftCluster(cluster, snapshot), { snapshot });
-      return withDeletingPvcs(report, deleting, pods);
+      return await diagnoseStore(session, { cluster, snapshot }, { isQuick: true, lists });
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       terminal.error(`${namespace}: ${error.message}`);

@@ -10,8 +10,7 @@ import type { Replacement } from '../replace/plan/preview.ts';
 import { readSubject } from '../replace/read/subject.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
 import { dataOf } from '../report/data.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
-import { reportFromPods } from '../diagnosis/from-pods.ts';
+import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
 
 export interface PreviewFlags extends StoreFlags {
   readonly replace?: string;
@@ -27,8 +26,7 @@ export async function statusReplace(
 ): Promise<Verdict> {
   const { terminal, namespace, output } = session;
   const inspection = await inspectTarget(session, targets, flags);
-  const deleting = await listDeletingPvcs(session.api, namespace);
-  const report = withDeletingPvcs(reportFromPods(inspection), deleting, inspection.snapshot.pods);
+  const report = await diagnoseStore(session, { inspection }, { isQuick: true });
   const request = { store: targetWords(targets, flags), pods: [pod], scriptJoins: false };
   const subject = await readSubject(session, inspection, pod, request);
   const replacement = previewOf(subject, flags.acceptDataLoss === true, output !== undefined);

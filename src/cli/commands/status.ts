@@ -1,40 +1,23 @@
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
-import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
-import { settingsOf } from '../../membership/model/settings.ts';
 import { formatTime } from '../../ports/wall-time.ts';
-import { deletionGuardOf } from '../check/deletion-guard.ts';
-import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
 import type { Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
-import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
-import { storeArgumentsOf } from '../io/repeated-flags.ts';
-import { viaRaftCluster, viaStatefulSets } from '../io/steps.ts';
-import { withLogs } from '../diagnosis/logs/logs.ts';
-import { withNetwork } from '../diagnosis/network/network.ts';
-import { withEverySet } from '../diagnosis/access-advice.ts';
 import { dataOf } from '../report/data.ts';
-import { withRemovalAdvice } from '../diagnosis/dead-members.ts';
-import { listDeletingPvcs, withDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
-import { readRaftCluster, reportFromRaftCluster } from '../diagnosis/from-raft-cluster.ts';
+import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { reportText } from '../report/text.ts';
-import { reportFromPods } from '../diagnosis/from-pods.ts';
-import { withOfflineStreams } from '../diagnosis/offline-streams.ts';
-import { operationOf } from '../diagnosis/operation.ts';
 import { previewOf } from '../diagnosis/preview.ts';
-import { withReplacements } from '../diagnosis/replacements.ts';
 import type { Report } from '../diagnosis/report.ts';
 import { screenText } from '../report/screen.ts';
-import { withWaiting } from '../diagnosis/waiting.ts';
 import type { Session } from '../kube/session.ts';
-import { withSetup } from '../diagnosis/setup/setup.ts';
 import { statusReplace } from './status-replace.ts';
 import type { PreviewFlags } from './status-replace.ts';
 
@@ -69,43 +52,9 @@ async function fromPods(session: Session, named: Targets['names'], flags: Status
   const { replicas } = flags;
   const scaling = replicas === undefined ? undefined : { statefulSet: named[0], replicas };
   session.terminal.progress('Querying pods...');
-  const direct = await inspectNamed(session, { named, flags, scaling });
-  const { members, copyCheck, ...managed } = await managedBy(session, [...direct.snapshot.sets.keys()]);
-  const inspection = { ...direct, context: withRecordedDifferences(direct.context, copyCheck?.differences) };
-  const { snapshot, context, given } = inspection;
-  const site = { snapshot, settings: context.settings, via: viaStatefulSets(given) };
-  const queried = await withOfflineStreams(session, inspection, reportFromPods(inspection, ['status'], members));
-  const logged = await withLogs(session, withSetup(queried, snapshot), site);
-  const found = await withReplacements(session, await withNetwork(session, logged, snapshot), site);
-  const deleting = await listDeletingPvcs(session.api, session.namespace);
-  const report = withDeletingPvcs(
-    await withWaiting(session.api, withRemovalAdvice({ ...found, ...managed }, withEverySet(inspection), 'Pods')),
-    deleting,
-    inspection.snapshot.pods,
-  );
+  const inspection = await inspectNamed(session, { named, flags, scaling });
+  const report = await diagnoseStore(session, { inspection });
   return scaling ? { ...report, preview: previewOf(inspection, report, named[0], scaling.replicas) } : report;
-}
-
-/** The verdict comes from the pods, so a RaftCluster that cannot be read is only left out. */
-async function managedBy(
-  { api, namespace }: Session,
-  sets: readonly string[],
-): Promise<Pick<Report, 'operation' | 'deletionGuard'> & Pick<RaftClusterStatus, 'members' | 'copyCheck'>> {
-  try {
-    const object = (await raftClustersNear(api, namespace, sets)).find((each) => managesAny(each, sets));
-    const cluster = object && readRaftCluster(object);
-    if (!cluster) return {};
-    const operation = operationOf({ ...cluster, namespace });
-    return {
-      operation,
-      members: cluster.status.members ?? [],
-      copyCheck: cluster.status.copyCheck,
-      deletionGuard: await deletionGuardOf(api, namespace, cluster),
-    };
-  } catch (error) {
-    if (error instanceof CommandError || error instanceof KubeError) return {};
-    throw error;
-  }
 }
 
 async function fromRaftCluster(session: Session, name: string): Promise<Report> {
@@ -123,21 +72,7 @@ async function fromRaftCluster(session: Session, name: string): Promise<Report> 
     cluster.spec.members.map(async ({ statefulSet }) => api.find(statefulSets, { namespace, name: statefulSet })),
   );
   const sets = found.flatMap((set) => (set ? projectSet(set) : []));
-  const [pods, deleting] = await Promise.all([listPods(api, namespace), listDeletingPvcs(api, namespace)]);
-  const snapshot = snapshotOf(namespace, sets, pods);
-  const given = storeArgumentsOf(cluster.spec);
-  const site = { snapshot, settings: settingsOf(namespace, cluster.spec), via: viaRaftCluster(given) };
-  const stored = await withLogs(session, withSetup(reportFromRaftCluster(cluster, snapshot), snapshot), site);
-  const report = withDeletingPvcs(
-    withRemovalAdvice(
-      await withReplacements(session, await withNetwork(session, stored, snapshot), site),
-      given,
-      'RaftCluster',
-    ),
-    deleting,
-    pods,
-  );
-  return { ...(await withWaiting(api, report)), deletionGuard: await deletionGuardOf(api, namespace, cluster) };
+  return diagnoseStore(session, { cluster, snapshot: snapshotOf(namespace, sets, await listPods(api, namespace)) });
 }
 
 /** Polls, because the report also depends on pods and StatefulSets. Runs until an error or a signal. */

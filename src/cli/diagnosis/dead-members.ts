@@ -8,25 +8,26 @@ import type { Store } from '../../api/stores.ts';
 import { storeWords } from '../io/repeated-flags.ts';
 import type { StoreArguments } from '../io/repeated-flags.ts';
 import { found, orNoStep } from './findings.ts';
-import type { Report } from './report.ts';
+import type { Subject } from './subject.ts';
+import type { Diagnosis } from './report.ts';
 
-/** `source` is what the report was made from. A report on a RaftCluster says already what the operator waits for. */
-export function withRemovalAdvice(report: Report, given: StoreArguments, source: 'Pods' | 'RaftCluster'): Report {
-  const { members, findings, staleness, unsupported } = report;
+/** A report on a RaftCluster says already what the operator waits for. */
+export function checkDeadMembers(diagnosis: Diagnosis, { given, inspection }: Subject): Diagnosis {
+  const { members, findings, staleness, unsupported } = diagnosis;
   const dead = members.filter(({ state }) => state === 'dead').map(({ name }) => name);
   const mustReturn = findings.some(({ steps }) => steps.some(({ command }) => command.kind === 'ReturnDeadPods'));
   // Only a leader can remove a member.
-  if (dead.length === 0 || mustReturn || staleness || !members.some(({ role }) => role === 'leader')) return report;
-  const next = removalStep(report, given, dead.length);
-  if (source === 'RaftCluster' && next.command.kind === 'ShowStatus') return report;
+  if (dead.length === 0 || mustReturn || staleness || !members.some(({ role }) => role === 'leader')) return diagnosis;
+  const next = removalStep(diagnosis, given, dead.length);
+  if (!inspection && next.command.kind === 'ShowStatus') return diagnosis;
   const finding = orNoStep(
     found('Suggestion', 'DeadVoterPending', unsupported === undefined ? text`${next}` : '', ...dead),
     'The operator cannot remove the dead members of this setup.',
   );
-  return { ...report, findings: ranked([...findings, finding]) };
+  return { ...diagnosis, findings: ranked([...findings, finding]) };
 }
 
-function removalStep({ namespace, operation, store }: Report, given: StoreArguments, count: number): Step {
+function removalStep({ namespace, operation, store }: Diagnosis, given: StoreArguments, count: number): Step {
   const init = { kind: 'PrintManifest', namespace, store: storeWords(given) } as const;
   const them = count === 1 ? 'the dead member' : 'the dead members';
   const purpose = `To have ${them} removed`;

@@ -8,11 +8,11 @@ import { Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { found } from './findings.ts';
-import type { Report } from './report.ts';
-import { verdictOf } from './verdict.ts';
+import type { Diagnosis } from './report.ts';
+import type { Subject } from './subject.ts';
 
 /** By name. Empty without the permission to list PVCs, which is optional. */
-export async function listDeletingPvcs(api: Api, namespace: string): Promise<ReadonlySet<string>> {
+export async function listDeletingPvcs(api: Pick<Api, 'list'>, namespace: string): Promise<ReadonlySet<string>> {
   const objects = await api.list(persistentVolumeClaims, { namespace }).catch((error: unknown) => {
     if (error instanceof Forbidden) return [];
     throw error;
@@ -33,14 +33,14 @@ export function pvcsInUse(
 }
 
 /** Makes such PVCs a finding. */
-export function withDeletingPvcs(report: Report, deleting: ReadonlySet<string>, pods: Snapshot['pods']): Report {
-  const names = report.usesRaft === false ? [] : pvcsInUse(deleting, report.statefulSets, pods);
-  if (names.length === 0) return report;
+export async function checkDeletingPvcs(diagnosis: Diagnosis, { lists, snapshot }: Subject): Promise<Diagnosis> {
+  const names = pvcsInUse(await listDeletingPvcs(lists, snapshot.namespace), diagnosis.statefulSets, snapshot.pods);
+  if (names.length === 0) return diagnosis;
   const backUp = step({ kind: 'BackUpDeletingPvcs', pvcs: names }, { lead: deletingPvcsWarning(names), tail: '' });
   const headline = { verdict: 'findings', text: `${counted(names.length, 'PVC')} being deleted.` } as const;
   return {
-    ...report,
-    ...verdictOf([headline, ...report.headlines]),
-    findings: [found('Volume', 'PvcDeleting', text`${backUp}`, ...names), ...report.findings],
+    ...diagnosis,
+    headlines: [headline, ...diagnosis.headlines],
+    findings: [found('Volume', 'PvcDeleting', text`${backUp}`, ...names), ...diagnosis.findings],
   };
 }

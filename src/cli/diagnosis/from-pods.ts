@@ -31,23 +31,23 @@ import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { replicaFindings } from './replicas.ts';
-import type { Report } from './report.ts';
+import type { Diagnosis } from './report.ts';
 import { startFindings } from './vault-setup.ts';
-import { conclude, faultsIn, toleranceGain, verdictOf } from './verdict.ts';
+import { conclude, faultsIn, toleranceGain } from './headlines.ts';
 
 /**
- * The report on a store that the plugin queried itself. `retry` is the subcommand to repeat with other credentials. `stored`
+ * The start of a diagnosis, for a store that the plugin queried itself. `retry` is the subcommand to repeat with other credentials. `stored`
  * holds the members in the status of its RaftCluster, which remembers what one query cannot show.
  */
-export function reportFromPods(
+export function diagnosisFromPods(
   inspection: Inspection,
   retry: readonly string[] = ['status'],
   stored: readonly MemberRow[] = [],
-): Report {
+): Diagnosis {
   const { status, context, snapshot, discovered, given } = inspection;
   const [{ set, type }] = discovered.group;
   const about = { namespace: set.namespace, name: set.name, store: type, statefulSets: [...snapshot.sets.keys()] };
-  const outOfScope = outOfScopeReport(inspection);
+  const outOfScope = outOfScopeDiagnosis(inspection);
   if (outOfScope) return { ...about, ...outOfScope };
   const down = podFailures(snapshot, context.settings);
   const elsewhere = runningElsewhere(inspection, stored);
@@ -119,11 +119,11 @@ function inTermsOfThisRun(finding: ReportFinding): ReportFinding {
   return { ...finding, state, steps };
 }
 
-/** The report on a store whose pods all respond that they use no Raft, or use it in a way that is not supported. */
-function outOfScopeReport({
+/** For a store whose pods all respond that they use no Raft, or use it in a way that is not supported. */
+function outOfScopeDiagnosis({
   context,
   discovered: { group },
-}: Inspection): Pick<Report, 'verdict' | 'summary' | 'headlines' | 'members' | 'findings' | 'usesRaft'> | undefined {
+}: Inspection): Pick<Diagnosis, 'headlines' | 'members' | 'findings' | 'usesRaft'> | undefined {
   const results = [...context.raft.newest.values()].map(({ result }) => result);
   const foreign = results.find((result) => result.kind === 'failed' && result.hasForeignVoters);
   const first = foreign ?? results[0];
@@ -134,11 +134,11 @@ function outOfScopeReport({
   const { summary = 'Does not use Raft storage.' } = profiles[group[0].type].withoutRaft ?? {};
   if (results.every((result) => result.kind === 'notClustered' && result.usesRaft === false)) {
     const findings = [found('Pod', 'NotClustered', message)];
-    return { verdict: 'healthy', summary, headlines: [], usesRaft: false, members: [], findings };
+    return { headlines: [{ verdict: 'healthy', text: summary }], usesRaft: false, members: [], findings };
   }
   if (foreign === undefined && !results.every((result) => failureOf(result) === 'unsupported')) return undefined;
   return {
-    ...verdictOf([{ verdict: 'unknown', text: 'Not supported (StoreUnsupported).' }]),
+    headlines: [{ verdict: 'unknown', text: 'Not supported (StoreUnsupported).' }],
     members: [],
     findings: [orNoStep(found('Pod', 'StoreUnsupported', message), 'The plugin cannot assess this setup.')],
   };

@@ -27,10 +27,10 @@ import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { streamFindings } from './replicas.ts';
 import { conditionOf } from './report.ts';
-import type { Report } from './report.ts';
+import type { Diagnosis } from './report.ts';
 import { findAmong, memberFinding, quoted, storedFindings } from './stored-findings.ts';
 import { unsealFindings } from './vault-setup.ts';
-import { conclude, faultsIn, toleranceGain, verdictOf } from './verdict.ts';
+import { conclude, faultsIn, toleranceGain } from './headlines.ts';
 
 export interface StoredCluster {
   readonly name: string;
@@ -43,8 +43,8 @@ export interface StoredCluster {
 const shownRemovals = 5;
 const sealed: SelfReport = 'Sealed';
 
-/** The report on a store as the operator last saw it, checked against the pods that exist now. */
-export function reportFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): Report {
+/** The start of a diagnosis: the store as the operator last saw it, checked against the pods that exist now. */
+export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): Diagnosis {
   const { name, spec, status } = cluster;
   const rows = status.members ?? [];
   const sealedPods = (status.absentees ?? []).filter(({ selfReport }) => selfReport === sealed).map(({ pod }) => pod);
@@ -187,10 +187,10 @@ function responseIn(
   return version === undefined ? 'none' : 'view';
 }
 
-/** The verdict on a status that is stale, which replaces any other. Undefined if it is current. */
+/** The headline for a status that is stale, which replaces any other. Undefined if it is current. */
 function staleness({ name, generation, spec, status }: StoredCluster, namespace: string) {
   const stale = (cause: 'StatusOutdated' | 'Suspended', state: string, remedy: Step) => ({
-    ...verdictOf([{ verdict: 'unknown', text: state }]),
+    headlines: [{ verdict: 'unknown', text: state } as const],
     staleness: found('Status', cause, sentences(state, remedy), name),
   });
   if (status.observedGeneration !== generation) {

@@ -6,17 +6,17 @@ import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
 import { found } from './findings.ts';
 import { responds } from './members.ts';
 import type { OtherPod } from './members.ts';
-import type { Report } from './report.ts';
+import type { Diagnosis } from './report.ts';
 
 /**
  * A step that is safe in any state: to look at a pod that does not run, or else at one whose member does not work. `among`
  * limits it to these pods or members.
  */
-export function lookAtMember(report: Report, among?: readonly string[]): Finding | undefined {
-  const { members, otherPods = [], namespace, certificates = [] } = report;
+export function lookAtMember(diagnosis: Diagnosis, among?: readonly string[]): Finding | undefined {
+  const { members, otherPods = [], namespace, certificates = [] } = diagnosis;
   // No log has more to say about an expired certificate.
   if (certificates.some(({ state }) => state === 'Expired')) return undefined;
-  const podsOf = (some: Report['members']) =>
+  const podsOf = (some: Diagnosis['members']) =>
     some.flatMap(({ name, pod, podStatus }) => (pod === undefined ? [] : { name: pod, member: name, podStatus }));
   const candidates = [
     ...podsOf(members.filter((member) => member.replicaProblem !== undefined || !responds(member))),

@@ -25,7 +25,7 @@ import type { Inspection } from '../inspect/inspect.ts';
 import { readErrorFindings } from './access-advice.ts';
 import { found } from './findings.ts';
 import type { MemberReport } from './members.ts';
-import type { Report } from './report.ts';
+import type { Diagnosis } from './report.ts';
 import { inStopOrder } from './room.ts';
 
 /** The names of the streams that these members hold, or may hold. Undefined if that is unknown. */
@@ -101,9 +101,9 @@ interface ScaleDown {
 }
 
 /** What a plain scale-down does to the streams, and how to scale down safely. */
-export function scaleDownAdvice(scaleDown: ScaleDown, report: Report, context: Context): readonly Message[] {
+export function scaleDownAdvice(scaleDown: ScaleDown, diagnosis: Diagnosis, context: Context): readonly Message[] {
   if (!dataPolicyOf(context).evacuation) return [];
-  const staying = report.members.filter((member) => member.state !== 'dead' && !scaleDown.stopped.includes(member));
+  const staying = diagnosis.members.filter((member) => member.state !== 'dead' && !scaleDown.stopped.includes(member));
   const kept = ({ members }: ReplicaGroup) => staying.filter(({ id }) => members.includes(id)).length;
   const { replicaPlacement: placement } = context.facts;
   const affected = (placement?.kind === 'known' ? placement.groups : []).filter(({ members }) =>
@@ -119,13 +119,13 @@ export function scaleDownAdvice(scaleDown: ScaleDown, report: Report, context: C
   return [
     sentence(stranded, 'would have no running replica'),
     sentence(stalled, 'would lose quorum'),
-    safeWay(scaleDown, report),
+    safeWay(scaleDown, diagnosis),
     obstaclesTo(scaleDown, context) ??
       sentence(large, `must first be lowered to ${counted(staying.length, 'replica')}`),
   ].flat();
 }
 
-function safeWay({ replicas }: ScaleDown, { operation, namespace, name }: Report): Message {
+function safeWay({ replicas }: ScaleDown, { operation, namespace, name }: Diagnosis): Message {
   const how =
     'To scale down safely, set spec.replicas of a RaftCluster in Automatic mode (docs/guides/scaling.md). ' +
     'The operator then evacuates each member before its pod stops.';

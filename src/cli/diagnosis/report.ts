@@ -10,15 +10,19 @@ import type { MemberReport, OtherPod } from './members.ts';
 import type { Operation } from './operation.ts';
 import type { Room } from './room.ts';
 
-/** What `status` and `scan` know about a store. `dataOf` makes its JSON. A count that is not known is absent. */
-export interface Report extends Counts {
+/** What the plugin knows about a store. Only `diagnoseStore` makes one, and `dataOf` makes its JSON. */
+export interface Report extends Diagnosis {
+  readonly verdict: Verdict;
+  readonly summary: string;
+}
+
+/** A report before its verdict, as one check passes it to the next. A count that is not known is absent. */
+export interface Diagnosis extends Counts {
   readonly namespace: string;
   readonly name: string;
   readonly store: StoreType;
   readonly statefulSets: readonly string[];
-  readonly verdict: Verdict;
-  readonly summary: string;
-  /** What `verdict` and `summary` follow from. */
+  /** What the verdict and the summary follow from. */
   readonly headlines: readonly Headline[];
   readonly members: readonly MemberReport[];
   /** The desired pods that run no known member. Absent if there are none, or the store is healthy. */
@@ -66,7 +70,12 @@ export interface Preview {
 export interface Headline {
   /** Healthy for one that only adds to the others, such as the fault tolerance. */
   readonly verdict: Verdict;
-  readonly text: string;
+  /** Absent if another headline implies it. */
+  readonly text?: string;
+}
+
+export function isHealthy({ headlines }: Pick<Diagnosis, 'headlines'>): boolean {
+  return headlines.every(({ verdict }) => verdict === 'healthy');
 }
 
 export interface Counts extends DomainReport {

@@ -6,7 +6,7 @@ import { evidence, text } from '../../api/advice/text.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { CommandError } from '../io/outcome.ts';
 import { found } from './findings.ts';
-import type { Report } from './report.ts';
+import type { Diagnosis } from './report.ts';
 
 /** Either `value`, or in `unread` the remark that takes its place. */
 export interface OptionalRead<T> {
@@ -23,8 +23,8 @@ export async function optionalRead<T>(what: string, read: Promise<T>): Promise<O
   }
 }
 
-export function withUnread(report: Report, unread: readonly Finding[]): Report {
-  return unread.length === 0 ? report : { ...report, findings: ranked([...report.findings, ...unread]) };
+export function withUnread(diagnosis: Diagnosis, unread: readonly Finding[]): Diagnosis {
+  return unread.length === 0 ? diagnosis : { ...diagnosis, findings: ranked([...diagnosis.findings, ...unread]) };
 }
 
 /** Throws what is not a failure of the request. */

@@ -3,7 +3,8 @@ import { someOf } from '../../api/text.ts';
 import { nodes } from '../../kube/resource.ts';
 import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
-import type { Report } from './report.ts';
+import type { Subject } from './subject.ts';
+import type { Diagnosis } from './report.ts';
 
 /** Node autoscalers set these instead of cordoning. */
 const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted']);
@@ -12,10 +13,10 @@ const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscale
 const holdsNothing: ReadonlySet<string> = new Set(['GuardLifted', 'RolloutsUnprotected', 'BudgetPending']);
 
 /** Sends no request unless the guard has a problem. Without the permission to get nodes, no drain is found. */
-export async function withWaiting(api: Api, report: Report): Promise<Report> {
-  const { operation, members } = report;
+export async function checkWaiting(diagnosis: Diagnosis, { session: { api } }: Subject): Promise<Diagnosis> {
+  const { operation, members } = diagnosis;
   const guard = operation?.disruptionGuard;
-  if (!operation || guard?.problem === undefined || holdsNothing.has(guard.state)) return report;
+  if (!operation || guard?.problem === undefined || holdsNothing.has(guard.state)) return diagnosis;
   const names = [...new Set(members.flatMap(({ node }) => node ?? []))];
   const drained = (await Promise.all(names.map(async (name) => ((await isDrained(api, name)) ? name : [])))).flat();
   const held = members.flatMap(({ pod = '', isOutdated }) => (isOutdated && guard.heldPods?.includes(pod) ? pod : []));
@@ -24,8 +25,8 @@ export async function withWaiting(api: Api, report: Report): Promise<Report> {
     ...(held.length > 0 && guard.state !== 'RolloutWaiting' ? [`An update of ${someOf(held)} is waiting.`] : []),
   ];
   return waiting.length > 0
-    ? { ...report, operation: { ...operation, disruptionGuard: { ...guard, waiting } } }
-    : report;
+    ? { ...diagnosis, operation: { ...operation, disruptionGuard: { ...guard, waiting } } }
+    : diagnosis;
 }
 
 async function isDrained(api: Api, name: string): Promise<boolean> {

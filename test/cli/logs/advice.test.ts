@@ -4,7 +4,9 @@ import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
 import { Forbidden } from '../../../src/cli/kube/api.ts';
 import type { LogTail } from '../../../src/cli/kube/api.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
-import { withLogs } from '../../../src/cli/diagnosis/logs/logs.ts';
+import { withVerdict } from '../../../src/cli/diagnosis/diagnose-store.ts';
+import type { Subject } from '../../../src/cli/diagnosis/subject.ts';
+import { checkLogs } from '../../../src/cli/diagnosis/logs/logs.ts';
 import { dataOf } from '../../../src/cli/report/data.ts';
 import type { ReportData } from '../../../src/cli/report/data.ts';
 import { screenText } from '../../../src/cli/report/screen.ts';
@@ -65,7 +67,8 @@ async function printed(store: BrokenStore, kind: Kind, { type, log, end }: Recor
   );
   // Every store has the findings of etcd here, which offer a replacement.
   const before = { ...store.reportOn(kind), store: type };
-  const report = await withLogs(session, before, { snapshot: store.snapshot(), settings, via: undefined });
+  const checked = await checkLogs(before, { session, snapshot: store.snapshot(), settings } as Subject);
+  const report = withVerdict(checked);
   const [brief, json, wide] = [screen({ isTTY: true, env: { NO_COLOR: '1', TERM: 'dumb' } }), screen(), screen()];
   brief.terminal.print(screenText(report, 0, (lines) => brief.terminal.fits(lines)));
   json.terminal.printData(dataOf(report), 'json');
@@ -75,7 +78,7 @@ async function printed(store: BrokenStore, kind: Kind, { type, log, end }: Recor
   expect(brief.written.out.split('\n').length).toBeLessThanOrEqual(24);
   expect(all).not.toContain(SECRET);
   const data = JSON.parse(json.written.out) as ReportData;
-  return { ...data, all, requests, isUnchanged: report === before, screen: brief.written.out.replaceAll(/\s+/g, ' ') };
+  return { ...data, all, requests, isUnchanged: checked === before, screen: brief.written.out.replaceAll(/\s+/g, ' ') };
 }
 
 describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator'] as const)('in a %s', (kind) => {

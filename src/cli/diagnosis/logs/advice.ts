@@ -12,7 +12,7 @@ import type { LogCause } from '../../../stores/common/log.ts';
 import { drivers } from '../../../stores/drivers.ts';
 import { found, isEmpty } from '../findings.ts';
 import type { ReportFinding } from '../findings.ts';
-import type { Report } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
 import type { ContainerRun } from './containers.ts';
 import type { LoggedCause } from './logged-cause.ts';
 import { remedies } from './remedies.ts';
@@ -36,26 +36,26 @@ const rulesOutReplacement: ReadonlySet<LogCause> = new Set([
 ]);
 
 /** One finding for each cause, with the line of its first pod. */
-export function withLogAdvice(report: Report, explained: readonly Explained[], via: Step['via']): Report {
-  if (explained.length === 0) return report;
+export function withLogAdvice(diagnosis: Diagnosis, explained: readonly Explained[], via: Step['via']): Diagnosis {
+  if (explained.length === 0) return diagnosis;
   const own = [...Map.groupBy(explained, ({ cause }) => cause).values()].flatMap(([first, ...others]) =>
     first
       ? findingOf(
           first,
           [first, ...others].map(({ pod }) => pod),
-          report,
+          diagnosis,
           via,
         )
       : [],
   );
   const rest = explained.reduce(
-    (findings, each) => findings.flatMap((one) => revised(one, each, report)),
-    report.findings,
+    (findings, each) => findings.flatMap((one) => revised(one, each, diagnosis)),
+    diagnosis.findings,
   );
-  return { ...report, findings: ranked([...rest, ...own]) };
+  return { ...diagnosis, findings: ranked([...rest, ...own]) };
 }
 
-function findingOf(first: Explained, pods: readonly string[], report: Report, via: Step['via']): ReportFinding {
+function findingOf(first: Explained, pods: readonly string[], diagnosis: Diagnosis, via: Step['via']): ReportFinding {
   const { cause, quotation, witness, peer } = first;
   const { shows, steps } = remedies[cause];
   const whose = pods.length === 1 && witness === first.pod ? 'Its log' : `The log of ${witness}`;
@@ -65,7 +65,7 @@ function findingOf(first: Explained, pods: readonly string[], report: Report, vi
   return {
     ...found(source, cause, text`${whose} shows ${shows(peer)}: ${line}.`, ...pods),
     label: someOf(pods),
-    steps: steps({ ...first, pods, report }).map((each) => ({ ...each, via })),
+    steps: steps({ ...first, pods, diagnosis }).map((each) => ({ ...each, via })),
   };
 }
 
@@ -73,7 +73,7 @@ function findingOf(first: Explained, pods: readonly string[], report: Report, vi
 function revised(
   finding: ReportFinding,
   { pod, cause, run }: Explained,
-  { members, store }: Report,
+  { members, store }: Diagnosis,
 ): readonly ReportFinding[] {
   const { allowsReplacement } = dataPolicyOf(drivers[store]);
   if (allowsReplacement && needsReplacement.has(cause))

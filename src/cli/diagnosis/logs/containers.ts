@@ -9,7 +9,7 @@ import { at, listAt, textAt } from '../../kube/api.ts';
 import type { Pod, Snapshot } from '../../kube/snapshot.ts';
 import { responds } from '../members.ts';
 import { podFailure } from '../pod-failure.ts';
-import type { Report } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
 import type { Peer } from './logged-cause.ts';
 
 export interface StoreContainer extends Peer {
@@ -61,7 +61,7 @@ function statusOf({ spec, status }: Pod, adminPort: number): k8s.ContainerStatus
 }
 
 /** It has crashed, or runs and does not work. If no member responds, a Ready pod may only be out of the plugin's reach. */
-export function isFailing({ name, run }: StoreContainer, { members }: Report, { pods }: Snapshot): boolean {
+export function isFailing({ name, run }: StoreContainer, { members }: Diagnosis, { pods }: Snapshot): boolean {
   const member = members.find(({ pod }) => pod === name);
   if (member?.state === 'live') return run !== undefined && member.replicaProblem !== undefined;
   return run !== undefined && (run.exit !== undefined || pods.get(name)?.ready !== true || members.some(responds));

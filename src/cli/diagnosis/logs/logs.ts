@@ -1,11 +1,10 @@
 /** Adds to a report what the logs of its failing containers show. The verdict stays, and no other command reads a log. */
-import type { Step } from '../../../api/advice/step.ts';
-import type { Settings } from '../../../membership/model/settings.ts';
 import type { LogFormat } from '../../../stores/common/log.ts';
 import type { Session } from '../../kube/session.ts';
-import type { Snapshot } from '../../kube/snapshot.ts';
 import { inNameOrder, merged } from '../findings.ts';
-import type { Report } from '../report.ts';
+import type { Subject } from '../subject.ts';
+import { isHealthy } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
 import { optionalRead, withUnread } from '../unread.ts';
 import { withLogAdvice } from './advice.ts';
 import type { Explained } from './advice.ts';
@@ -17,27 +16,19 @@ import type { Surroundings } from './logged-cause.ts';
 /** Pods usually fail alike, so more logs would only take longer. */
 const maxPods = 5;
 
-export interface LogSite {
-  readonly snapshot: Snapshot;
-  readonly settings: Settings;
-  /** How a command names this store. */
-  readonly via: Step['via'];
-}
-
 /** Sends no request for a healthy store. */
-export async function withLogs(
-  session: Session,
-  report: Report,
-  { snapshot, settings, via }: LogSite,
-): Promise<Report> {
-  const format = logFormats[report.store];
-  if (!format || report.verdict === 'healthy') return report;
+export async function checkLogs(
+  diagnosis: Diagnosis,
+  { session, snapshot, settings, via }: Subject,
+): Promise<Diagnosis> {
+  const format = logFormats[diagnosis.store];
+  if (!format || isHealthy(diagnosis)) return diagnosis;
   const pods = storeContainers(snapshot, settings);
-  const failing = pods.filter((each) => isFailing(each, report, snapshot));
+  const failing = pods.filter((each) => isFailing(each, diagnosis, snapshot));
   const [crashed, running] = [failing.filter(({ run }) => run?.exit), failing.filter(({ run }) => !run?.exit)];
-  const leader = pods.find(({ name }) => report.members.some(({ pod, role }) => pod === name && role === 'leader'));
-  const hasLeader = leader !== undefined || report.findings.some(({ cause }) => cause === 'LeaderUnmanaged');
-  const around = { namespace: report.namespace, hasLeader, pods };
+  const leader = pods.find(({ name }) => diagnosis.members.some(({ pod, role }) => pod === name && role === 'leader'));
+  const hasLeader = leader !== undefined || diagnosis.findings.some(({ cause }) => cause === 'LeaderUnmanaged');
+  const around = { namespace: diagnosis.namespace, hasLeader, pods };
   const read = async (some: readonly StoreContainer[]) =>
     Promise.all(some.flatMap(({ name, run }) => (run ? causesIn(session, name, run, format, around) : [])));
   const chosen = [...crashed, ...running].slice(0, maxPods);
@@ -52,7 +43,7 @@ export async function withLogs(
   const unread = merged(
     inNameOrder(own.flatMap(({ pod, unread: remarks }) => remarks.map((each) => [pod, each] as const))),
   );
-  return withUnread(withLogAdvice(report, explained, via), unread);
+  return withUnread(withLogAdvice(diagnosis, explained, via), unread);
 }
 
 async function causesIn(

@@ -5,7 +5,7 @@ import { dataPolicyOf } from '../../../membership/data/policies.ts';
 import { setNameOf } from '../../../membership/diagnose/pods/not-running.ts';
 import type { LogCause } from '../../../stores/common/log.ts';
 import { drivers } from '../../../stores/drivers.ts';
-import type { Report } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
 import type { ContainerRun } from './containers.ts';
 
 /** The pods with one cause, and the first of them. */
@@ -13,7 +13,7 @@ interface Affected {
   readonly pods: readonly string[];
   readonly pod: string;
   readonly run: ContainerRun;
-  readonly report: Report;
+  readonly diagnosis: Diagnosis;
 }
 
 interface Remedy {
@@ -67,8 +67,8 @@ export const remedies: Readonly<Record<LogCause, Remedy>> = {
   },
 };
 
-function damageSteps({ pods, run, report }: Affected): readonly Step[] {
-  if (dataPolicyOf(drivers[report.store]).allowsReplacement) return leftToOthers();
+function damageSteps({ pods, run, diagnosis }: Affected): readonly Step[] {
+  if (dataPolicyOf(drivers[diagnosis.store]).allowsReplacement) return leftToOthers();
   const lead =
     'Keep the volume and back it up, because it may hold the only copy of a shard (docs/guides/replace-member.md#weaviate)';
   return [
@@ -96,13 +96,13 @@ function copySteps(condition: string, lead: string): Remedy['steps'] {
 }
 
 function badSettingSteps(affected: Affected): readonly Step[] {
-  const { pods, pod, report } = affected;
-  const revert = report.findings
+  const { pods, pod, diagnosis } = affected;
+  const revert = diagnosis.findings
     .filter(({ subjects }) => subjects.includes(pod))
     .flatMap(({ steps }) => steps)
     .find(({ command }) => command.kind === 'RevertTemplate');
   const lead = 'Correct it in the pod template, ConfigMap or Secret, and keep the volume';
-  const isOutdated = [...report.members, ...(report.otherPods ?? [])].some(
+  const isOutdated = [...diagnosis.members, ...(diagnosis.otherPods ?? [])].some(
     (each) => ('pod' in each ? each.pod : each.name) === pod && each.isOutdated === true,
   );
   return [
@@ -119,16 +119,16 @@ function badSettingSteps(affected: Affected): readonly Step[] {
 
 /** A server that runs on may have turned its storage off. One that has exited starts again by itself. */
 function fullDiskSteps(affected: Affected): readonly Step[] {
-  const { pods, run, report } = affected;
+  const { pods, run, diagnosis } = affected;
   return [
     step({ kind: 'EnlargeVolumes', pods }, { lead: 'Enlarge the volume, and keep its data' }),
     ...(run.exit ? [] : restartSteps(affected, 'If the pod does not recover then')),
-    step({ kind: 'ListPvcs', namespace: report.namespace }, { lead: 'For its size, run' }),
+    step({ kind: 'ListPvcs', namespace: diagnosis.namespace }, { lead: 'For its size, run' }),
   ].slice(0, 2);
 }
 
 /** `restart` applies the stop rule itself, which needs a leader. */
-function restartSteps({ pod, report: { namespace, members } }: Affected, condition: string): readonly Step[] {
+function restartSteps({ pod, diagnosis: { namespace, members } }: Affected, condition: string): readonly Step[] {
   if (!members.some(({ role }) => role === 'leader')) return [];
   return [
     step(

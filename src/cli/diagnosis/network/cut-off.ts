@@ -1,7 +1,7 @@
 import type { Finding } from '../../../api/advice/finding.ts';
 import { joinWindow } from '../../../membership/assess/non-members.ts';
 import { isCause } from '../findings.ts';
-import type { Report } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
 import type { Peer } from './peers.ts';
 
 /** These causes say only what is the case. Any other, also one that is added later, is better than a guess at the network. */
@@ -33,8 +33,8 @@ export function showsLostPeer({ cause }: Finding): boolean {
 }
 
 /** The pods that log a lost peer, or have run for a while outside the cluster without a known cause. */
-export function cutOffPods(report: Report, pods: readonly Peer[], now: number): ReadonlySet<string> {
-  const { members, findings, staleness, quorum = Math.floor(pods.length / 2) + 1 } = report;
+export function cutOffPods(diagnosis: Diagnosis, pods: readonly Peer[], now: number): ReadonlySet<string> {
+  const { members, findings, staleness, quorum = Math.floor(pods.length / 2) + 1 } = diagnosis;
   const hasLeader = members.some(({ role }) => role === 'leader');
   const logged = findings.filter(showsLostPeer);
   const known = findings

@@ -6,7 +6,7 @@ import { unpackLabels } from '../../../controller/cache/labels.ts';
 import type { CachedSet } from '../../../controller/cache/projections.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import type { Pod, Snapshot } from '../../kube/snapshot.ts';
-import type { Report } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
 
 /** The pods of a store that have to reach each other. */
 export interface Peers {
@@ -39,7 +39,7 @@ export interface Checked {
 }
 
 /** Leaves out a StatefulSet that has no member while others do, such as that of Arc's compactor. */
-export function peersOf({ namespace, store, members }: Report, snapshot: Snapshot): Peers {
+export function peersOf({ namespace, store, members }: Diagnosis, snapshot: Snapshot): Peers {
   const isMember = (name: string) => members.some(({ pod }) => pod === name);
   const hasLeader = members.some(({ role }) => role === 'leader');
   const all = [...snapshot.sets.values()];

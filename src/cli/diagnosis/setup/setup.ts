@@ -1,20 +1,18 @@
 /** Faults that the pods' own spec shows. They cost no request. */
 import { ranked } from '../../../api/advice/ranking.ts';
-import type { Snapshot } from '../../kube/snapshot.ts';
-import type { Report } from '../report.ts';
-import { verdictOf } from '../verdict.ts';
+import type { Diagnosis } from '../report.ts';
+import type { Subject } from '../subject.ts';
 import { podIpFindings } from './pod-ips.ts';
 import { serverPods } from '../../kube/server-pods.ts';
 import { unmountedPvcFindings } from './unmounted-pvcs.ts';
 
-export function withSetup(report: Report, snapshot: Snapshot): Report {
-  if (report.usesRaft === false) return report;
-  const pods = serverPods(report.store, snapshot);
-  const unmounted = unmountedPvcFindings(report.store, pods);
+export function checkSetup(diagnosis: Diagnosis, { snapshot }: Subject): Diagnosis {
+  const pods = serverPods(diagnosis.store, snapshot);
+  const unmounted = unmountedPvcFindings(diagnosis.store, pods);
   const headline = { verdict: 'findings', text: 'The data is not on the PVCs.' } as const;
   return {
-    ...report,
-    ...(unmounted.length > 0 && verdictOf([headline, ...report.headlines])),
-    findings: ranked([...unmounted, ...report.findings, ...podIpFindings(report, pods)]),
+    ...diagnosis,
+    ...(unmounted.length > 0 && { headlines: [headline, ...diagnosis.headlines] }),
+    findings: ranked([...unmounted, ...diagnosis.findings, ...podIpFindings(diagnosis, pods)]),
   };
 }

@@ -1,4 +1,4 @@
-/** The verdict and the summary. They rest on the conditions and the members, which an older operator reports too. */
+/** The headlines on a store's members. They rest on the conditions and the members, which an older operator reports too. */
 import type { Finding, FindingSource } from '../../api/advice/finding.ts';
 import { ranked } from '../../api/advice/ranking.ts';
 import type { Condition } from '../../api/conditions.ts';
@@ -8,7 +8,6 @@ import { inRange } from '../../membership/model/observation.ts';
 import { startingReason } from '../../membership/views/cold-start.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
-import { worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { expiryWarning, hasExpiredCertificate } from './certificates.ts';
@@ -16,14 +15,8 @@ import { domainReport, lossOf } from './failure-domains.ts';
 import { found } from './findings.ts';
 import { otherPodsOf } from './members.ts';
 import type { MemberReport } from './members.ts';
-import { conditionOf } from './report.ts';
-import type { Counts, Headline, Report } from './report.ts';
-
-export function verdictOf(all: readonly Headline[]): Pick<Report, 'verdict' | 'summary' | 'headlines'> {
-  const verdict = worstOf(all.map((headline) => headline.verdict));
-  const summary = [...(verdict === 'healthy' ? ['Healthy.'] : []), ...all.map(({ text }) => text)].join(' ');
-  return { verdict, summary, headlines: all };
-}
+import { conditionOf, isHealthy } from './report.ts';
+import type { Counts, Diagnosis } from './report.ts';
 
 /** Findings that the member table cannot show, because they need no verified leader. */
 interface OtherFindings {
@@ -40,13 +33,13 @@ interface OtherFindings {
   readonly hasUncomparedCopies?: boolean;
 }
 
-/** The verdict on a status and its members, with the counts behind it. */
+/** The headlines for a status and its members, with the counts behind them. */
 export function conclude(
   status: RaftClusterStatus,
   members: readonly MemberReport[],
   snapshot: Snapshot,
   { sealedPods, downPods, outsiders, guard, readFailure, hasUncomparedCopies }: OtherFindings,
-): Counts & Pick<Report, 'verdict' | 'summary' | 'headlines' | 'certificates' | 'members' | 'otherPods'> {
+): Counts & Pick<Diagnosis, 'headlines' | 'certificates' | 'members' | 'otherPods'> {
   const counts = countsOf(status, members);
   const sealed = [
     ...new Set([...sealedPods, ...members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []))]),
@@ -84,25 +77,22 @@ export function conclude(
   ];
   // Blocked evictions follow from any other problem.
   const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;
-  const ofGuard = guard === undefined || isImplied ? [] : [`Disruption guard: ${guard}.`];
+  const ofGuard = { verdict: 'findings', ...(!isImplied && { text: `Disruption guard: ${guard}.` }) } as const;
   // Spare voters are no comfort while writes fail.
   const hasMargin =
     hasLeader && !faultsIn(status).some(({ source }) => source === 'StoreAlarm' || source === 'Serving');
   const margin = hasMargin ? toleranceSummary(counts, members) : [];
   const as = (verdict: Verdict, texts: readonly string[]) => texts.map((text) => ({ verdict, text }));
-  const conclusion = verdictOf([
+  const headlines = [
     ...as('findings', findings),
     ...as('unknown', unknowns),
-    ...as('findings', ofGuard),
+    ...(guard === undefined ? [] : [ofGuard]),
     ...as('healthy', [...margin, ...expiryWarning(status)]),
-  ]);
-  // The guard's verdict stands even if its sentence is implied.
-  const verdict = guard === undefined ? conclusion.verdict : 'findings';
-  const otherPods = verdict === 'healthy' ? [] : otherPodsOf(members, snapshot);
+  ];
+  const otherPods = isHealthy({ headlines }) ? [] : otherPodsOf(members, snapshot);
   const { certificates } = status;
   return {
-    ...conclusion,
-    verdict,
+    headlines,
     ...counts,
     ...(certificates && { certificates }),
     members,
@@ -161,7 +151,7 @@ function podFinding(what: string, pods: readonly string[]): readonly string[] {
   return pods.length > 0 ? [`${counted(pods.length, 'pod')} ${what}: ${names}.`] : [];
 }
 
-const headlines: Readonly<Record<string, string>> = {
+const faultHeadlines: Readonly<Record<string, string>> = {
   QuorumLost: 'Quorum is lost.',
   NoLeader: 'There is no leader.',
   SplitBrain: 'The pods form more than one cluster.',
@@ -196,7 +186,7 @@ export function faultsIn(status: RaftClusterStatus): readonly Fault[] {
 function clusterFindings(status: RaftClusterStatus): readonly string[] {
   return faultsIn(status).map(({ source, condition: { type, reason } }) => {
     if (source === 'QuorumUnknown') return 'Quorum is probably lost.';
-    return source === 'Membership' ? 'A pod is not a member.' : (headlines[reason] ?? `${type}: ${reason}.`);
+    return source === 'Membership' ? 'A pod is not a member.' : (faultHeadlines[reason] ?? `${type}: ${reason}.`);
   });
 }
 

@@ -1,0 +1,86 @@
+/** The one way to a report, so that every command reaches the same verdict on a store. */
+import { ranked } from '../../api/advice/ranking.ts';
+import { KubeError } from '../../kube/kube-error.ts';
+import { settingsOf } from '../../membership/model/settings.ts';
+import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
+import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
+import { CommandError, worstOf } from '../io/outcome.ts';
+import { storeArgumentsOf } from '../io/repeated-flags.ts';
+import { viaRaftCluster, viaStatefulSets } from '../io/steps.ts';
+import type { Session } from '../kube/session.ts';
+import { withEverySet } from './access-advice.ts';
+import { diagnosisChecks } from './checks.ts';
+import { diagnosisFromPods } from './from-pods.ts';
+import { diagnosisFromRaftCluster, readRaftCluster } from './from-raft-cluster.ts';
+import type { StoredCluster } from './from-raft-cluster.ts';
+import { operationOf } from './operation.ts';
+import type { Diagnosis, Report } from './report.ts';
+import type { QueriedStore, Source, Subject } from './subject.ts';
+
+interface Options {
+  /** Skips the checks that only explain the verdict. */
+  readonly isQuick?: boolean;
+  /** Lets several diagnoses share their lists. */
+  readonly lists?: Subject['lists'];
+}
+
+type Start = readonly [Diagnosis, Omit<Subject, 'session' | 'lists'>];
+
+export async function diagnoseStore(session: Session, source: Source, options: Options = {}): Promise<Report> {
+  const { isQuick = false, lists = session.api } = options;
+  const [start, about] = 'inspection' in source ? await fromPods(session, source) : fromRaftCluster(source);
+  const subject = { ...about, session, lists };
+  let diagnosis = start;
+  // A store without Raft has no members to check.
+  for (const { run, onlyExplains } of start.usesRaft === false ? [] : diagnosisChecks) {
+    if (onlyExplains && isQuick) continue;
+    const checked = await run(diagnosis, subject);
+    diagnosis = onlyExplains ? { ...checked, headlines: diagnosis.headlines } : checked;
+  }
+  return withVerdict(diagnosis);
+}
+
+/** The only place that computes a verdict. */
+export function withVerdict(diagnosis: Diagnosis): Report {
+  const { headlines, usesRaft, findings } = diagnosis;
+  const verdict = worstOf(headlines.map((headline) => headline.verdict));
+  const opening = verdict === 'healthy' && usesRaft !== false ? ['Healthy.'] : [];
+  const summary = [...opening, ...headlines.flatMap(({ text }) => text ?? [])].join(' ');
+  return { ...diagnosis, verdict, summary, findings: ranked(findings) };
+}
+
+function fromRaftCluster({ cluster, snapshot }: Exclude<Source, QueriedStore>): Start {
+  const given = storeArgumentsOf(cluster.spec);
+  const settings = settingsOf(snapshot.namespace, cluster.spec);
+  const about = { cluster, snapshot, settings, given, via: viaRaftCluster(given) };
+  return [diagnosisFromRaftCluster(cluster, snapshot), about];
+}
+
+/** A RaftCluster adds what one query cannot show. */
+async function fromPods(session: Session, source: QueriedStore): Promise<Start> {
+  const { snapshot, context } = source.inspection;
+  const cluster = await managerOf(session, source);
+  const { members, copyCheck } = cluster?.status ?? {};
+  const inspection = { ...source.inspection, context: withRecordedDifferences(context, copyCheck?.differences) };
+  const given = withEverySet(inspection);
+  const operation = cluster && operationOf({ ...cluster, namespace: snapshot.namespace });
+  const about = { cluster, inspection, snapshot, settings: context.settings, given };
+  return [
+    { ...diagnosisFromPods(inspection, source.retry, members), ...(operation && { operation }) },
+    { ...about, via: viaStatefulSets(inspection.given) },
+  ];
+}
+
+/** The verdict comes from the pods, so a RaftCluster that cannot be read is only left out. */
+async function managerOf({ api }: Session, source: QueriedStore): Promise<StoredCluster | undefined> {
+  const { namespace, sets } = source.inspection.snapshot;
+  const names = [...sets.keys()];
+  try {
+    const objects = source.raftClusters ?? (await raftClustersNear(api, namespace, names));
+    const object = objects.find((each) => managesAny(each, names));
+    return object && readRaftCluster(object);
+  } catch (error) {
+    if (error instanceof CommandError || error instanceof KubeError) return undefined;
+    throw error;
+  }
+}
