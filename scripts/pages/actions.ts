@@ -2,6 +2,7 @@ import { parseDocument } from 'yaml';
 
 import { customResourceDefinition } from '../../src/api/crd.ts';
 import type { StructuralSchema } from '../../src/api/crd.ts';
+import { wakeCondition } from '../../src/api/disruption-guard.ts';
 import { type StoreCapabilities, stores } from '../../src/api/stores.ts';
 import type { Action } from '../../src/membership/model/action.ts';
 import { withTable } from './generated-table.ts';
@@ -73,11 +74,15 @@ const uses: Record<Action['kind'], readonly [Use, ...Use[]]> = {
   EvictPod: [{ what: 'Evict the next outdated pod of a rolling update', ...rollouts }],
 };
 
+/** Changes that cannot cost quorum, and so are no `Action`. */
+const otherChanges: readonly Use[] = [
+  { what: `Set the condition \`${wakeCondition}\` on a StatefulSet, so that its controller retries`, ...rollouts },
+];
+
 /** docs/concepts.md with its table of actions. Throws if a field is not in the CRD, or a permission not in the chart. */
 export function conceptsPage(page: string, chartValues: string): string {
   const values = parseDocument(chartValues);
-  const rows = Object.values(uses)
-    .flat()
+  const rows = [...Object.values(uses).flat(), ...otherChanges]
     .map(({ what, needs, fields, permission }) => {
       if (permission !== undefined && !values.hasIn(permission.split('.')))
         throw new Error(`the chart has no ${permission}`);
