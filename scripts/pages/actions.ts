@@ -82,15 +82,14 @@ const otherChanges: readonly Use[] = [
 /** docs/concepts.md with its table of actions. Throws if a field is not in the CRD, or a permission not in the chart. */
 export function conceptsPage(page: string, chartValues: string): string {
   const values = parseDocument(chartValues);
-  const rows = [...Object.values(uses).flat(), ...otherChanges]
-    .map(({ what, needs, fields, permission }) => {
-      if (permission !== undefined && !values.hasIn(permission.split('.')))
-        throw new Error(`the chart has no ${permission}`);
-      const unknown = fields.find((field) => !isInCrd(field));
-      if (unknown !== undefined) throw new Error(`the CRD has no ${unknown}`);
-      const enabledBy = fields.map((field) => `\`${field}\``).join(' and ') || 'Default';
-      return [what, storesThat(needs), enabledBy, permission === undefined ? 'None' : `\`${permission}\``];
-    });
+  const rows = [...Object.values(uses).flat(), ...otherChanges].map(({ what, needs, fields, permission }) => {
+    if (permission !== undefined && !values.hasIn(permission.split('.')))
+      throw new Error(`the chart has no ${permission}`);
+    const unknown = fields.find((field) => !isInCrd(field));
+    if (unknown !== undefined) throw new Error(`the CRD has no ${unknown}`);
+    const enabledBy = fields.map((field) => `\`${field}\``).join(' and ') || 'Default';
+    return [what, storesThat(needs), enabledBy, permission === undefined ? 'None' : `\`${permission}\``];
+  });
   return withTable(page, ['Action', 'Stores', 'Enabled by', '[Extra permission](reference/rbac.md)'], rows);
 }
 

@@ -10,8 +10,8 @@ const texts = {
   },
   Settling: {
     meaning:
-      'The pod is gone. The operator is waiting until the member has been silent for spec.removal.delay. Or a pod is ' +
-      'back, and waits until the store accepts its removed member again.',
+      'The pod is gone, and the operator is waiting until the member has been silent for spec.removal.delay. On ' +
+      'NATS, also: a pod has returned, and is waiting until the store accepts its removed member again.',
     remedy: '',
   },
   RemovingVoter: { meaning: 'The member is being removed, or is next to be removed.', remedy: '' },

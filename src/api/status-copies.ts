@@ -9,10 +9,14 @@ const difference = z.object({
   group: message.meta({ description: 'The account and the name of the stream.' }),
   short: members.meta({ description: 'IDs of the members whose copy lacks messages.' }),
   fuller: members.meta({ description: 'IDs of the members whose copy has those messages.' }),
-  isDamaged: z.boolean().optional().meta({
-    description:
-      'True if the short copy is shown to be the wrong one. Otherwise a fuller copy may have missed a deletion.',
-  }),
+  isDamaged: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'True if the members in short are verified to have lost messages. Otherwise the members in fuller may ' +
+        'have missed a deletion.',
+    }),
 });
 
 export const copyCheck = z
@@ -20,6 +24,6 @@ export const copyCheck = z
     differences: z.array(difference).max(limits.copyDifferences).optional().meta({
       description: 'The streams whose copies were seen to differ, and have not been seen to be equal since.',
     }),
-    error: message.optional().meta({ description: 'Why the comparison has failed for minutes.' }),
+    error: message.optional().meta({ description: 'Present once the comparison has failed for 150 s: the cause.' }),
   })
   .meta({ description: 'NATS only. Absent unless the comparison of the copies of the streams has found a problem.' });

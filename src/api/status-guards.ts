@@ -23,7 +23,9 @@ const rollout = z.object({
       'kubectl raft guard bypass then requires confirmation.',
   }),
   quorumRisk: message.optional().meta({
-    description: 'The running pod that Kubernetes would stop next, if quorum needs it. Only without a bypassRisk.',
+    description:
+      'A warning that Kubernetes would next stop a pod that quorum needs, if the guard no longer held this ' +
+      'rollout. Absent if bypassRisk is set.',
   }),
 });
 
@@ -42,16 +44,23 @@ export const disruptionGuard = z
     podDisruptionBudget: z.string().min(1).max(300).meta({ description: 'Name of the PodDisruptionBudget.' }),
     minAvailable: count.meta({
       description:
-        'The pods that the stored PodDisruptionBudget keeps available, or 0 if there is none. While that is every pod that ' +
-        'it selects, its own minAvailable is one higher.',
+        'Number of pods that the PodDisruptionBudget keeps available, or 0 if there is none. If that is every pod ' +
+        'that it selects, its own spec.minAvailable is one higher, so that pods that are not Ready cannot be ' +
+        'evicted either.',
     }),
     evictionsAllowed: count.meta({ description: 'Number of evictions that the stored budget allows.' }),
     heldPods: z.array(z.string().min(1).max(253)).max(limits.members).optional().meta({
       description: 'Pods that the StatefulSet controller may not delete. The operator evicts them during a rollout.',
     }),
-    releasedPods: z.array(releasedPod).max(limits.members).optional().meta({
-      description: 'Held pods that the StatefulSet controller may delete nevertheless.',
-    }),
+    releasedPods: z
+      .array(releasedPod)
+      .max(limits.members)
+      .optional()
+      .meta({
+        description:
+          'Exceptions to heldPods, which the StatefulSet controller may delete: stopped pods while there is no ' +
+          'quorum, and outdated pods during a bypass.',
+      }),
     rollouts: z.array(rollout).max(limits.sets).optional().meta({
       description: 'The guarded rolling updates that have outdated pods.',
     }),

@@ -26,7 +26,11 @@ const hash = z.string().min(1).max(64);
 
 const silence = z.object({
   seconds: count.meta({ description: 'Seconds of silence that count toward the delay, rounded down to tens.' }),
-  absence: hash.meta({ description: 'Hash that identifies this absence and its StatefulSets.' }),
+  absence: hash.meta({
+    description:
+      'Hash that identifies why the member is absent, and its StatefulSets. The next operator leader continues ' +
+      'the delay only if it computes the same hash.',
+  }),
   generations: z
     .array(count)
     .max(limits.sets + 1)
@@ -35,8 +39,16 @@ const silence = z.object({
         'Generations of those StatefulSets, and of the RaftCluster if the member is decommissioned. If the next ' +
         'operator leader finds that one was skipped, it starts the delay again.',
     }),
-  reporterUid: z.string().min(1).max(64).meta({ description: 'UID of the pod whose records showed the silence.' }),
-  lastHeard: hash.meta({ description: 'Hash of the last heartbeat or byte count that this pod had from the member.' }),
+  reporterUid: z
+    .string()
+    .min(1)
+    .max(64)
+    .meta({ description: 'UID of the store’s leader pod that reported the member as silent.' }),
+  lastHeard: hash.meta({
+    description:
+      'Hash of the last heartbeat or byte count that this leader had from the member. If the same pod reports ' +
+      'another, the delay starts again.',
+  }),
 });
 
 export type StoredSilence = z.infer<typeof silence>;
@@ -64,10 +76,14 @@ const member = z.object({
   live: z.boolean().meta({
     description: 'Whether the member is live, as defined for status.liveVoters. Also reported for non-voters.',
   }),
-  dead: z.boolean().optional().meta({
-    description:
-      'True once the pod has been scaled away for spec.removal.delay, unless the member was heard. No removal depends on it.',
-  }),
+  dead: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'True once the pod has been scaled away and the member has been silent for spec.removal.delay. For ' +
+        'display only: the safety checks do not read it.',
+    }),
   outlivedPod: z
     .boolean()
     .optional()
@@ -124,8 +140,8 @@ const statefulSet = z.object({
     .optional()
     .meta({
       description:
-        'UID of the accepted StatefulSet. One that is recreated under the same name must be accepted again before ' +
-        'its members can be removed.',
+        'UID of the StatefulSet. If it is recreated under the same name, the operator removes none of its members ' +
+        'until all its pods are live members, and then records the new UID.',
     }),
   confirmedMemberId: z.string().max(253).optional().meta({
     description: 'The memberId template that a pod of this StatefulSet has confirmed by reporting a matching ID.',
@@ -154,11 +170,13 @@ const statefulSet = z.object({
   }),
   minSafeCause: message.optional().meta({
     description:
-      'Present if data sets minSafeReplicas: names the last pod that holds shards or replicas of streams, or may.',
+      'Present if data, and not quorum, determines minSafeReplicas. Names the highest pod that holds, or may ' +
+      'hold, shards or replicas of streams.',
   }),
   scaleDownWarning: message.optional().meta({
     description:
-      'Present if a pod could not join again after its member is removed, or its pod template does not show it.',
+      'A warning that a scale-down may be hard to undo: a pod could not join again after its member is removed, ' +
+      'or the pod template does not show whether it could.',
   }),
 });
 
@@ -168,7 +186,14 @@ export const statefulSets = asMap(z.array(statefulSet).max(limits.sets), 'name')
 
 const absentee = z.object({
   pod: z.string().min(1).max(253).meta({ description: 'Name of the pod.' }),
-  why: z.string().max(64).meta({ description: 'Machine-readable reason why the pod is not a member.' }),
+  why: z
+    .string()
+    .max(64)
+    .meta({
+      description:
+        'Machine-readable reason why the pod is not a member, such as Joining or OldData ' +
+        '(docs/runbooks/member-missing.md).',
+    }),
   selfReport,
   message: message.meta({ description: 'Human-readable explanation.' }),
 });
@@ -206,19 +231,35 @@ export const dataCheck = z
     voters: z.array(memberId).max(limits.members).meta({
       description: 'IDs of the voters whose data has yet to be compared.',
     }),
-    required: z.array(memberId).max(limits.members).optional().meta({
-      description:
-        'Those that must be compared even while they are down, because they may hold data that the others lack.',
-    }),
+    required: z
+      .array(memberId)
+      .max(limits.members)
+      .optional()
+      .meta({
+        description:
+          'IDs of the voters that must be compared even while they are down, because they may hold data that the ' +
+          'others lack.',
+      }),
     omitted: z
       .object({
-        names: z.array(memberId).max(limits.members).meta({ description: 'Their member names.' }),
+        names: z
+          .array(memberId)
+          .max(limits.members)
+          .meta({
+            description:
+              'Names of the voters that it lacks. To confirm an intended recovery, list them in spec.decommission.',
+          }),
         otherHistory: z.boolean().optional().meta({
-          description: "True if the sole voter has led a term that cannot follow the previous leader's.",
+          description:
+            'True if the Raft terms of that pod show that its log does not continue that of the previous leader.',
         }),
       })
       .optional()
-      .meta({ description: 'The last known voters that a sole voter did not list. Kept until a leader is verified.' }),
+      .meta({
+        description:
+          'Present if a pod leads a cluster of one voter that lacks the last known voters, as after a restart on an ' +
+          'empty volume. Kept until a leader is verified.',
+      }),
   })
   .meta({
     description:

@@ -68,7 +68,7 @@ const finished = z.object({
   finishedAt: time.meta({ description: 'When the result was verified.' }),
   result: z.enum(['Removed', 'NotRemoved']).meta({ description: 'The result, as verified in the Raft configuration.' }),
   answer: message.meta({ description: 'Response of the store, if any.' }),
-  evidence: message.meta({ description: 'Evidence for the result.' }),
+  evidence: message.meta({ description: 'What the Raft configuration showed when the result was verified.' }),
   pod: podName.optional().meta({
     description:
       'The pod whose volume still holds data of the removed member, until a new member runs in it. Only set ' +

@@ -15,10 +15,18 @@ const wait = z.object({
     .optional()
     .meta({ description: 'ID of the member, if the work concerns one. For a replacement, the name of its pod.' }),
   since: time.meta({ description: 'When the work was first observed.' }),
-  deadline: time.meta({ description: 'When the work is overdue, unless it makes progress.' }),
-  goal: message.optional().meta({ description: 'Identifies what was requested. A new goal gets a new deadline.' }),
+  deadline: time.meta({ description: 'When the work becomes overdue. Progress moves this time.' }),
+  goal: message
+    .optional()
+    .meta({
+      description:
+        'Identifies the requested change, such as the revision of a rollout. If it changes, the deadline starts ' +
+        'again.',
+    }),
   remaining: count.optional().meta({
-    description: 'The least work that was seen to remain. A lower number counts as progress.',
+    description:
+      'The lowest number of streams to move, or of pods to scale or replace, that has been observed. A further ' +
+      'drop counts as progress.',
   }),
 });
 

@@ -143,8 +143,9 @@ export const raftClusterStatus = z
       .optional()
       .meta({
         description:
-          'True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do not count as an outage. ' +
-          'False if they do, because the store was down before it was scaled to 0, or its start is overdue.',
+          'True while a store that is new or was scaled to 0 is starting. Pods that do not run yet then do not ' +
+          'count as an outage. False if the start does count as one, because it is overdue or the store was already ' +
+          'down when it was scaled to 0.',
       }),
     waits: waits.optional(),
     leftovers: leftovers.optional(),

@@ -15,7 +15,10 @@ export const stepNames = {
   statefulSet: objectName.meta({ description: 'Name of the StatefulSet.' }),
   pods: objectNames.min(1).meta({ description: 'Names of the pods.' }),
   pvcs: objectNames.min(1).meta({ description: 'Names of the PVCs.' }),
-  overrides: objectNames.meta({ description: 'Those of the pods and PVCs that the deletion guard protects.' }),
+  overrides: objectNames.meta({
+    description:
+      'The pods and PVCs of this step that the deletion guard protects. The command overrides the guard for ' + 'them.',
+  }),
   member: z
     .string()
     .max(limits.memberId)

@@ -956,8 +956,8 @@ spec:
                         type: boolean
                       dead:
                         description:
-                          True once the pod has been scaled away for spec.removal.delay, unless the member was heard. No removal
-                          depends on it.
+                          'True once the pod has been scaled away and the member has been silent for spec.removal.delay. For display
+                          only: the safety checks do not read it.'
                         type: boolean
                       outlivedPod:
                         description:
@@ -1028,7 +1028,9 @@ spec:
                             maximum: 2147483647
                             format: int32
                           absence:
-                            description: Hash that identifies this absence and its StatefulSets.
+                            description:
+                              Hash that identifies why the member is absent, and its StatefulSets. The next operator leader continues the
+                              delay only if it computes the same hash.
                             type: string
                             minLength: 1
                             maxLength: 64
@@ -1044,12 +1046,14 @@ spec:
                               maximum: 2147483647
                               format: int32
                           reporterUid:
-                            description: UID of the pod whose records showed the silence.
+                            description: UID of the store’s leader pod that reported the member as silent.
                             type: string
                             minLength: 1
                             maxLength: 64
                           lastHeard:
-                            description: Hash of the last heartbeat or byte count that this pod had from the member.
+                            description:
+                              Hash of the last heartbeat or byte count that this leader had from the member. If the same pod reports
+                              another, the delay starts again.
                             type: string
                             minLength: 1
                             maxLength: 64
@@ -1086,8 +1090,8 @@ spec:
                         maxLength: 253
                       uid:
                         description:
-                          UID of the accepted StatefulSet. One that is recreated under the same name must be accepted again before
-                          its members can be removed.
+                          UID of the StatefulSet. If it is recreated under the same name, the operator removes none of its members
+                          until all its pods are live members, and then records the new UID.
                         type: string
                         maxLength: 64
                       confirmedMemberId:
@@ -1151,12 +1155,14 @@ spec:
                         format: int32
                       minSafeCause:
                         description:
-                          'Present if data sets minSafeReplicas: names the last pod that holds shards or replicas of streams, or
-                          may.'
+                          Present if data, and not quorum, determines minSafeReplicas. Names the highest pod that holds, or may hold,
+                          shards or replicas of streams.
                         type: string
                         maxLength: 1024
                       scaleDownWarning:
-                        description: Present if a pod could not join again after its member is removed, or its pod template does not show it.
+                        description:
+                          'A warning that a scale-down may be hard to undo: a pod could not join again after its member is removed,
+                          or the pod template does not show whether it could.'
                         type: string
                         maxLength: 1024
                 absentees:
@@ -1179,7 +1185,8 @@ spec:
                         minLength: 1
                         maxLength: 253
                       why:
-                        description: Machine-readable reason why the pod is not a member.
+                        description: Machine-readable reason why the pod is not a member, such as Joining or OldData
+                          ({{ include "docs" . }}/runbooks/member-missing.md).
                         type: string
                         maxLength: 64
                       selfReport:
@@ -1377,8 +1384,9 @@ spec:
                       maxLength: 300
                     minAvailable:
                       description:
-                        The pods that the stored PodDisruptionBudget keeps available, or 0 if there is none. While that is every
-                        pod that it selects, its own minAvailable is one higher.
+                        Number of pods that the PodDisruptionBudget keeps available, or 0 if there is none. If that is every pod
+                        that it selects, its own spec.minAvailable is one higher, so that pods that are not Ready cannot
+                        be evicted either.
                       type: integer
                       minimum: 0
                       maximum: 2147483647
@@ -1398,7 +1406,9 @@ spec:
                         minLength: 1
                         maxLength: 253
                     releasedPods:
-                      description: Held pods that the StatefulSet controller may delete nevertheless.
+                      description:
+                        'Exceptions to heldPods, which the StatefulSet controller may delete: stopped pods while there is no
+                        quorum, and outdated pods during a bypass.'
                       type: array
                       maxItems: 64
                       items:
@@ -1446,7 +1456,9 @@ spec:
                             type: string
                             maxLength: 1024
                           quorumRisk:
-                            description: The running pod that Kubernetes would stop next, if quorum needs it. Only without a bypassRisk.
+                            description:
+                              A warning that Kubernetes would next stop a pod that quorum needs, if the guard no longer held this
+                              rollout. Absent if bypassRisk is set.
                             type: string
                             maxLength: 1024
                     bypasses:
@@ -1569,7 +1581,9 @@ spec:
                         minLength: 1
                         maxLength: 256
                     required:
-                      description: Those that must be compared even while they are down, because they may hold data that the others lack.
+                      description:
+                        IDs of the voters that must be compared even while they are down, because they may hold data that the
+                        others lack.
                       type: array
                       maxItems: 64
                       items:
@@ -1577,13 +1591,15 @@ spec:
                         minLength: 1
                         maxLength: 256
                     omitted:
-                      description: The last known voters that a sole voter did not list. Kept until a leader is verified.
+                      description:
+                        Present if a pod leads a cluster of one voter that lacks the last known voters, as after a restart on an
+                        empty volume. Kept until a leader is verified.
                       type: object
                       required:
                         - names
                       properties:
                         names:
-                          description: Their member names.
+                          description: Names of the voters that it lacks. To confirm an intended recovery, list them in spec.decommission.
                           type: array
                           maxItems: 64
                           items:
@@ -1591,7 +1607,7 @@ spec:
                             minLength: 1
                             maxLength: 256
                         otherHistory:
-                          description: True if the sole voter has led a term that cannot follow the previous leader's.
+                          description: True if the Raft terms of that pod show that its log does not continue that of the previous leader.
                           type: boolean
                 copyCheck:
                   description: NATS only. Absent unless the comparison of the copies of the streams has found a problem.
@@ -1629,17 +1645,19 @@ spec:
                               minLength: 1
                               maxLength: 256
                           isDamaged:
-                            description: True if the short copy is shown to be the wrong one. Otherwise a fuller copy may have missed a deletion.
+                            description:
+                              True if the members in short are verified to have lost messages. Otherwise the members in fuller may have
+                              missed a deletion.
                             type: boolean
                     error:
-                      description: Why the comparison has failed for minutes.
+                      description: 'Present once the comparison has failed for 150 s: the cause.'
                       type: string
                       maxLength: 1024
                 coldStart:
                   description:
-                    True if the store is new or was scaled to 0, and has not been up since. Pods that have yet to run then do
-                    not count as an outage. False if they do, because the store was down before it was scaled to 0, or
-                    its start is overdue.
+                    True while a store that is new or was scaled to 0 is starting. Pods that do not run yet then do not count
+                    as an outage. False if the start does count as one, because it is overdue or the store was already
+                    down when it was scaled to 0.
                   type: boolean
                 waits:
                   description: Unfinished work and its deadlines ({{ include "docs" . }}/reference/deadlines.md). No removal depends on it.
@@ -1667,15 +1685,19 @@ spec:
                         type: string
                         format: date-time
                       deadline:
-                        description: When the work is overdue, unless it makes progress.
+                        description: When the work becomes overdue. Progress moves this time.
                         type: string
                         format: date-time
                       goal:
-                        description: Identifies what was requested. A new goal gets a new deadline.
+                        description:
+                          Identifies the requested change, such as the revision of a rollout. If it changes, the deadline starts
+                          again.
                         type: string
                         maxLength: 1024
                       remaining:
-                        description: The least work that was seen to remain. A lower number counts as progress.
+                        description:
+                          The lowest number of streams to move, or of pods to scale or replace, that has been observed. A further
+                          drop counts as progress.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -1845,7 +1867,7 @@ spec:
                         type: string
                         maxLength: 1024
                       evidence:
-                        description: Evidence for the result.
+                        description: What the Raft configuration showed when the result was verified.
                         type: string
                         maxLength: 1024
                       pod:
@@ -1903,25 +1925,27 @@ spec:
                     properties:
                       source:
                         description:
-                          'What it is about, which decides its rank: QuorumLost, StoreAlarm, QuorumUnknown, Serving, Membership,
-                          Stalled, Pod, Member, DisruptionGuard or Remark.'
+                          'The area of the finding, which decides its rank. From the most important: QuorumLost, StoreAlarm,
+                          QuorumUnknown, Serving, Membership, Stalled, Pod, Member, DisruptionGuard, Remark.'
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
                       cause:
-                        description: The reason of its condition, member or pod, or a more specific cause.
+                        description:
+                          'Machine-readable cause: a reason from {{ include "docs" . }}/reference/reasons.md, or a more specific one that kubectl raft
+                          explain describes.'
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
                       subjects:
-                        description: The pods, members or StatefulSets that it is about.
+                        description: The pods, members or StatefulSets that the finding is about.
                         type: array
                         maxItems: 64
                         items:
                           type: string
                           maxLength: 256
                       state:
-                        description: What is the case, in order.
+                        description: The description of the problem, as passages to be read in order.
                         type: array
                         maxItems: 8
                         items:
@@ -1930,15 +1954,17 @@ spec:
                             - text
                           properties:
                             text:
-                              description: The words.
+                              description: A passage of the finding’s message.
                               type: string
                               maxLength: 1024
                             source:
-                              description: Who said them, if they are a quotation of a store, a kubelet or an admission controller.
+                              description:
+                                'Present if the passage is a quotation: who wrote it, such as a pod of the store, a kubelet or an admission
+                                controller.'
                               type: string
                               maxLength: 300
                             isDetail:
-                              description: If true, they repeat what status.members shows.
+                              description: True if the passage repeats what status.members shows, so that a display of both can omit it.
                               type: boolean
                       steps:
                         description: What you can do, the safest first.
@@ -1975,7 +2001,7 @@ spec:
                                 maxLength: 253
                                 pattern: ^[a-z0-9][-a-z0-9.]*$
                             overrides:
-                              description: Those of the pods and PVCs that the deletion guard protects.
+                              description: The pods and PVCs of this step that the deletion guard protects. The command overrides the guard for them.
                               type: array
                               maxItems: 64
                               items:
@@ -2001,12 +2027,14 @@ spec:
                                 type: string
                                 maxLength: 270
                             kind:
-                              description: What to do, such as DescribePod. The plugin builds the command from this and the names.
+                              description:
+                                The kind of step, such as DescribePod. The plugin builds the command from the kind and the names in this
+                                step.
                               type: string
                               maxLength: 64
                               pattern: ^[A-Z][A-Za-z]*$
                             risk:
-                              description: What the step can cost.
+                              description: The worst effect of the step. Reads changes nothing, and Changes risks neither quorum nor data.
                               type: string
                               enum:
                                 - Reads
@@ -2014,22 +2042,22 @@ spec:
                                 - MayLoseQuorum
                                 - MayLoseData
                             condition:
-                              description: What to check first.
+                              description: A condition that you must check before you take the step.
                               type: string
                               maxLength: 1024
                             lead:
-                              description: The words before the command.
+                              description: The text that introduces the command, or that describes a step without one.
                               type: string
                               maxLength: 1024
                             tail:
-                              description: The words after the command.
+                              description: The text that follows the command, such as a warning.
                               type: string
                               maxLength: 1024
                             isSequel:
-                              description: If true, it completes the step before it.
+                              description: True if this step is the second part of the previous one, and not an alternative to it.
                               type: boolean
                       noStep:
-                        description: Why no step can be given, although it needs you.
+                        description: 'Present if the problem needs you but has no step: why none can be given.'
                         type: string
                         maxLength: 1024
                 conditions:
