@@ -21,6 +21,7 @@ import { conceptsPage } from './pages/actions.ts';
 import { causesPage } from './pages/causes.ts';
 import { deadlinesPage } from './pages/deadlines.ts';
 import { flagsPage } from './pages/flags.ts';
+import { pluginPage } from './pages/plugin.ts';
 import { stalledPage } from './pages/stalled.ts';
 import { storesPage } from './pages/stores.ts';
 
@@ -52,6 +53,7 @@ const files = {
   'docs/reference/deadlines.md': async () => deadlinesPage(await text('docs/reference/deadlines.md')),
   'docs/stores/README.md': async () => storesPage(),
   'docs/reference/flags.md': async () => flagsPage(),
+  'docs/reference/plugin.md': async () => pluginPage(await text('docs/reference/plugin.md')),
   'docs/reference/api.md': async () => apiPage(customResourceDefinition()),
   'docs/guides/monitoring.md': async () => monitoringPage(await text('docs/guides/monitoring.md')),
   'docs/reference/metrics.md': async () => metricsPage(),

@@ -58,11 +58,35 @@ Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
 /** Runs one command line and returns its exit code. Never throws. */
 export async function run(args: readonly string[], host: Host): Promise<number> {
   let verdict: Verdict = 'healthy';
+  const program = programOf(host, (result) => (verdict = result));
+  if (args[0] === '__complete') {
+    const lines = await complete(program, args.slice(1), (flags) => {
+      program.parseOptions([...completeBooleanFlags(splitShortFlags(flags))]);
+      const connect = async (): Promise<Session> => openSession(program.opts<GlobalFlags>(), host);
+      return { connect, kubeconfig: () => readKubeconfigs(kubeconfigFiles(program.opts(), host.env)) };
+    });
+    host.terminal.print(lines.map(verbatim));
+    return 0;
+  }
+
+  try {
+    const words = resolveSwitches(splitShortFlags(args), new Set(switchesOf(program)));
+    await program.parseAsync(completeBooleanFlags(words), { from: 'user' });
+    return exitCodes[verdict];
+  } catch (error) {
+    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exitCodes.unknown;
+    host.terminal.error(messageOf(error));
+    return exitCodes.unknown;
+  }
+}
+
+/** Every command and flag. docs/reference/plugin.md is generated from these. A command passes its verdict to `conclude`. */
+export function programOf(host: Host, conclude: (verdict: Verdict) => void): Command {
   const program = addConnectionFlags(createProgram(host));
   program.hook('preAction', () => host.terminal.repeatInCommands(clusterFlags(program.opts())));
   const connect = async (): Promise<Session> => openSession(program.opts<GlobalFlags>(), host);
   const connected = async (command: (session: Session) => Promise<Verdict>): Promise<void> => {
-    verdict = await command(await connect());
+    conclude(await command(await connect()));
   };
 
   program
@@ -120,7 +144,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     .description('Print the versions of the plugin and the operator')
     .option('--client', 'Only that of the plugin')
     .action(async ({ client }: { readonly client?: true }) => {
-      verdict = await version(host.terminal, formatOf(program.opts()), client ? undefined : connect);
+      conclude(await version(host.terminal, formatOf(program.opts()), client ? undefined : connect));
     });
 
   program
@@ -178,25 +202,7 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
     });
 
   addChangeCommands(program, connected);
-
-  if (args[0] === '__complete') {
-    const lines = await complete(program, args.slice(1), (flags) => {
-      program.parseOptions([...completeBooleanFlags(splitShortFlags(flags))]);
-      return { connect, kubeconfig: () => readKubeconfigs(kubeconfigFiles(program.opts(), host.env)) };
-    });
-    host.terminal.print(lines.map(verbatim));
-    return 0;
-  }
-
-  try {
-    const words = resolveSwitches(splitShortFlags(args), new Set(switchesOf(program)));
-    await program.parseAsync(completeBooleanFlags(words), { from: 'user' });
-    return exitCodes[verdict];
-  } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : exitCodes.unknown;
-    host.terminal.error(messageOf(error));
-    return exitCodes.unknown;
-  }
+  return program;
 }
 
 /** The flags that take no value. */
