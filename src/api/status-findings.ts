@@ -21,12 +21,9 @@ const words = z.object({
         'Present if the passage is a quotation: who wrote it, such as a pod of the store, a kubelet or an ' +
         'admission controller.',
     }),
-  isDetail: z
-    .boolean()
-    .optional()
-    .meta({
-      description: 'True if the passage repeats what status.members shows, so that a display of both can omit it.',
-    }),
+  isDetail: z.boolean().optional().meta({
+    description: 'True if the passage repeats what status.members shows, so that a display of both can omit it.',
+  }),
 });
 
 const step = z
@@ -38,11 +35,9 @@ const step = z
         'The kind of step, such as DescribePod. The plugin builds the command from the kind and the names in this ' +
         'step.',
     }),
-    risk: z
-      .enum(risks)
-      .meta({
-        description: 'The worst effect of the step. Reads changes nothing, and Changes risks neither quorum nor data.',
-      }),
+    risk: z.enum(risks).meta({
+      description: 'The worst effect of the step. Reads changes nothing, and Changes risks neither quorum nor data.',
+    }),
     condition: message.optional().meta({ description: 'A condition that you must check before you take the step.' }),
     lead: message.meta({ description: 'The text that introduces the command, or that describes a step without one.' }),
     tail: message.optional().meta({ description: 'The text that follows the command, such as a warning.' }),

@@ -242,13 +242,10 @@ export const dataCheck = z
       }),
     omitted: z
       .object({
-        names: z
-          .array(memberId)
-          .max(limits.members)
-          .meta({
-            description:
-              'Names of the voters that it lacks. To confirm an intended recovery, list them in spec.decommission.',
-          }),
+        names: z.array(memberId).max(limits.members).meta({
+          description:
+            'Names of the voters that it lacks. To confirm an intended recovery, list them in spec.decommission.',
+        }),
         otherHistory: z.boolean().optional().meta({
           description:
             'True if the Raft terms of that pod show that its log does not continue that of the previous leader.',

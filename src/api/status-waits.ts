@@ -16,13 +16,11 @@ const wait = z.object({
     .meta({ description: 'ID of the member, if the work concerns one. For a replacement, the name of its pod.' }),
   since: time.meta({ description: 'When the work was first observed.' }),
   deadline: time.meta({ description: 'When the work becomes overdue. Progress moves this time.' }),
-  goal: message
-    .optional()
-    .meta({
-      description:
-        'Identifies the requested change, such as the revision of a rollout. If it changes, the deadline starts ' +
-        'again.',
-    }),
+  goal: message.optional().meta({
+    description:
+      'Identifies the requested change, such as the revision of a rollout. If it changes, the deadline starts ' +
+      'again.',
+  }),
   remaining: count.optional().meta({
     description:
       'The lowest number of streams to move, or of pods to scale or replace, that has been observed. A further ' +
