@@ -182,7 +182,7 @@ function lint(
 ): (file: string, line: string) => string[] {
   const folder = mkdtempSync(join(tmpdir(), 'lint-proof-'));
   try {
-    cpSync('.oxlintrc.json', join(folder, '.oxlintrc.json'));
+    cpSync('oxlint.config.ts', join(folder, 'oxlint.config.ts'));
     for (const [file, planted] of files) {
       mkdirSync(join(folder, dirname(file)), { recursive: true });
       writeFileSync(join(folder, file), planted.map(({ line }) => `${line}\n`).join(''));
