@@ -17,7 +17,7 @@ export const stepNames = {
   pvcs: objectNames.min(1).meta({ description: 'Names of the PVCs.' }),
   overrides: objectNames.meta({
     description:
-      'The pods and PVCs of this step that the deletion guard protects. The command overrides the guard for ' + 'them.',
+      'The pods and PVCs of this step that the deletion guard protects. The command overrides the guard for them.',
   }),
   member: z
     .string()
