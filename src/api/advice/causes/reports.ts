@@ -4,9 +4,7 @@ import type { Definition } from '../../definition.ts';
 export const reportCauses = {
   StatusOutdated: {
     meaning: 'The status of the RaftCluster may not describe the current spec or pods.',
-    remedy:
-      'Check that the operator runs, with kubectl raft check. To query the pods directly, run kubectl raft status ' +
-      'sts/NAME.',
+    remedy: 'Check that the operator runs (docs/runbooks/operator-down.md). Meanwhile, the plugin can query the pods.',
   },
   PvcDeleting: {
     meaning: 'A PVC is being deleted. Kubernetes removes it as soon as its pod stops.',
@@ -85,7 +83,7 @@ export const reportCauses = {
   },
   DeletionGuardInactive: {
     meaning: 'The spec enables the deletion guard, but some deletions are not guarded.',
-    remedy: 'Run kubectl raft check, which names the gap and its fix.',
+    remedy: 'Follow the fix in the message (docs/guides/deletion-guard.md).',
   },
   CauseUnknown: {
     meaning: 'Something is wrong, and nothing that was read shows why.',
