@@ -32,12 +32,22 @@ interface Given {
   readonly forbidden?: readonly string[];
   /** Seconds since the containers started. */
   readonly age?: number;
+  readonly policyAge?: number;
 }
 
 /** Three etcd pods that run, are not Ready and have no leader. */
-async function sessionOn({ service = good, policies = [], container, podStatuses, age = 60, ...rest }: Given) {
+async function sessionOn({
+  service = good,
+  policies = [],
+  container,
+  podStatuses,
+  age = 60,
+  policyAge = 0,
+  ...rest
+}: Given) {
+  const ago = (seconds: number) => new Date(new ManualClock().now().wall - seconds * 1000).toISOString();
   const running = (ordinal: number) => {
-    const startedAt = new Date(new ManualClock().now().wall - age * 1000).toISOString();
+    const startedAt = ago(age);
     return {
       phase: 'Running',
       podIP: `127.0.0.${ordinal + 1}`,
@@ -52,7 +62,10 @@ async function sessionOn({ service = good, policies = [], container, podStatuses
     labels: selector,
     objects: {
       services: service ? [objectOf('db-internal', { spec: service })] : [],
-      networkpolicies: policies.map((spec, index) => objectOf(`policy-${index}`, { spec })),
+      networkpolicies: policies.map((spec, index) => ({
+        metadata: { ...metadataOf(`policy-${index}`), creationTimestamp: ago(policyAge) },
+        spec,
+      })),
       configmaps: [objectOf('peers', { data: { PEERS: 'db-0.db-internal' } })],
     },
     ...rest,
@@ -144,6 +157,33 @@ test('there is no command if the new policy would isolate pods that are open', a
   const podSelector = { matchLabels: { 'statefulset.kubernetes.io/pod-name': 'db-1' } };
   const { ofNetwork } = await reportOn({ policies: [{ ...denyAll, podSelector }] });
   expect(ofNetwork).toMatchObject([{ subjects: ['db-1'], steps: [{ kind: 'EditNetworkPolicies' }] }]);
+});
+
+const silent: Responder = () => [502, ''];
+const following = (id: number): Responder => {
+  const state = { leader: '1', raftTerm: '3', raftIndex: '9', raftAppliedIndex: '9', hash: 1 };
+  return () => [200, { header: { ...header, member_id: `${id}`, revision: '5' }, version: '3.7.3', members, ...state }];
+};
+
+test.each([
+  ['disprove a policy that is older than they are', 600, ['Remark PoliciesSelectPods']],
+  ['cast doubt on a policy that is newer than their connections', 10, ['Remark PolicyBlocksPeers']],
+])('live peers %s', async (_, policyAge, named) => {
+  const report = await reportOn({ policies: [denyAll], policyAge, pods: [following(1), following(2), silent] });
+  expect(report.named).toEqual(named);
+  expect(report.ofNetwork.flatMap(({ steps }) => steps)).toEqual([]);
+});
+
+test('live peers say nothing about a policy that selects only the other pod', async () => {
+  const podSelector = { matchLabels: { 'statefulset.kubernetes.io/pod-name': 'db-2' } };
+  const pods = [following(1), following(2), silent];
+  const { named } = await reportOn({ policies: [{ ...denyAll, podSelector }], policyAge: 600, pods });
+  expect(named).toEqual(['Network PolicyBlocksPeers']);
+});
+
+test('the step names its Service', async () => {
+  const { nextStep } = await reportOn({ service: hiding });
+  expect(nextStep?.steps[0]?.message).toMatch(/^To publish the pods that are not Ready in Service db-internal, run /);
 });
 
 test('the peer port is that of the pod spec', async () => {

@@ -11,6 +11,8 @@ import { checkPolicies } from './policies.ts';
 import { nameUse } from './service-names.ts';
 import { checkServices } from './services.ts';
 
+const doubt = 'Live members reach each other all the same, so it is not enforced or their connections are older.';
+
 /**
  * Changes no verdict. A fault is the cause only of pods that nothing else explains, and otherwise a remark, so the report must
  * already have what the logs show.
@@ -23,10 +25,17 @@ export async function checkNetwork(diagnosis: Diagnosis, { session, snapshot }: 
   const [services, policies] = await Promise.all([checkServices(api, peers, names), checkPolicies(api, peers, names)]);
   const cutOff = cutOffPods(diagnosis, peers.pods, clock.now().wall);
   const faults = [...services.faults, ...policies.faults].toSorted((a, b) => Number(b.isSure) - Number(a.isSure));
-  const likely = faults.find(({ blocked }) => blocked.some((pod) => cutOff.has(pod)));
+  const logLostPeer = new Set(diagnosis.findings.filter(showsLostPeer).flatMap(({ subjects }) => subjects));
+  // Against live peers, only the pod's own log can show that the fault is real.
+  const likely = faults.find(({ blocked, isContradicted }) =>
+    blocked.some((pod) => cutOff.has(pod) && (isContradicted !== true || logLostPeer.has(pod))),
+  );
   const findings = faults.map((fault) => {
     const { cause, state, step, blocked } = fault;
-    const message = sentences(state, fault === likely && 'That is the likely cause.', step);
+    const isDoubted = fault !== likely && fault.isContradicted === true;
+    const message = isDoubted
+      ? sentences(state, doubt)
+      : sentences(state, fault === likely && 'That is the likely cause.', step);
     return found(fault === likely ? 'Network' : 'Remark', cause, message, ...blocked);
   });
   const remarks = [...services.remarks, ...policies.remarks, ...names.unread];

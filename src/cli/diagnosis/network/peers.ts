@@ -20,6 +20,8 @@ export interface Peer extends Omit<Pod, 'labels'> {
   readonly set: CachedSet;
   /** There is a leader, and it does not list the pod. */
   readonly isJoining: boolean;
+  /** It leads, or follows the leader. */
+  readonly isLive: boolean;
 }
 
 /** Something in a Service or a policy that keeps peers apart. */
@@ -31,6 +33,8 @@ export interface Fault {
   readonly blocked: readonly string[];
   /** False if some clusters work in spite of it. */
   readonly isSure: boolean;
+  /** Live peers that it should cut off too. Their connections may be older than the fault. */
+  readonly isContradicted?: boolean;
 }
 
 export interface Checked {
@@ -48,7 +52,8 @@ export function peersOf({ namespace, store, members }: Diagnosis, snapshot: Snap
     desiredPodsOf(set).flatMap((name) => {
       const pod = snapshot.pods.get(name);
       if (!pod || pod.terminating) return [];
-      return { ...pod, labels: unpackLabels(name, pod.labels), set, isJoining: hasLeader && !isMember(name) };
+      const isLive = members.some((member) => member.pod === name && member.state === 'live');
+      return { ...pod, labels: unpackLabels(name, pod.labels), set, isJoining: hasLeader && !isMember(name), isLive };
     }),
   );
   return { namespace, store, pods };

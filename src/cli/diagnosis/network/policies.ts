@@ -3,7 +3,8 @@ import type { Step } from '../../../api/advice/step.ts';
 import { someOf } from '../../../api/text.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { networkPolicies } from '../../../kube/resource.ts';
-import { listAt } from '../../kube/api.ts';
+import { parseTime } from '../../../ports/wall-time.ts';
+import { listAt, textAt } from '../../kube/api.ts';
 import type { Api } from '../../kube/api.ts';
 import { found } from '../findings.ts';
 import { optionalRead } from '../unread.ts';
@@ -27,14 +28,34 @@ export async function checkPolicies(api: Api, peers: Peers, use: NameUse): Promi
   const { value = [], unread } = await optionalRead('the network policies', api.list(networkPolicies, { namespace }));
   const policies = value.filter((policy) => pods.some(({ labels }) => selects(policy, labels)));
   if (policies.length === 0) return { faults: [], remarks: unread };
-  const blocks = (await Promise.all(pods.map(async (pod) => blocksOf(pod, peers, policies, use)))).flat();
+  const stated = (await Promise.all(pods.map(async (pod) => blocksOf(pod, peers, policies, use)))).flat();
+  const witnesses = liveInSpiteOf(stated, pods);
+  // A network plugin may keep the connections that are older than a policy, so only a newer pod disproves it.
+  const changedAt = Math.max(...policies.map(lastChangeOf));
+  const blocks = witnesses.some(({ startedAt = -Infinity }) => startedAt > changedAt) ? [] : stated;
   const blocking = new Set(blocks.flatMap(({ pod, direction }) => isolating(policies, direction, pod)));
   const others = policies.filter((policy) => !blocking.has(policy));
   const named = `Network policies that ${blocks.length > 0 ? 'also ' : ''}select the pods: ${namesOf(others)}.`;
   return {
-    faults: blocks.length > 0 ? [faultOf(blocks, [...blocking], peers)] : [],
+    faults:
+      blocks.length > 0 ? [{ ...faultOf(blocks, [...blocking], peers), isContradicted: witnesses.length > 0 }] : [],
     remarks: others.length > 0 ? [found('Remark', 'PoliciesSelectPods', named)] : [],
   };
+}
+
+/** The live members, if a block applies to them all, so that they could not reach each other. A leader without followers shows nothing. */
+function liveInSpiteOf(blocks: readonly Block[], pods: readonly Peer[]): readonly Peer[] {
+  const live = pods.filter(({ isLive }) => isLive);
+  // A connection needs ingress at only one of its ends.
+  const isShared = ({ direction, port }: Block) =>
+    live.every((pod) => blocks.some((each) => each.pod === pod && each.direction === direction && each.port === port));
+  return live.length > 1 && blocks.some(isShared) ? live : [];
+}
+
+/** In wall time. Infinity if the policy does not say. */
+function lastChangeOf({ metadata }: k8s.NetworkPolicy): number {
+  const times = [metadata.creationTimestamp, ...listAt(metadata, 'managedFields').map((each) => textAt(each, 'time'))];
+  return Math.max(...times.map((time) => parseTime(time ?? '') ?? Infinity));
 }
 
 async function blocksOf(pod: Peer, peers: Peers, policies: readonly k8s.NetworkPolicy[], use: NameUse) {

@@ -45,9 +45,9 @@ function missing({ names, pods }: Governed): Fault {
   const fix = selector
     ? step(
         { kind: 'CreateHeadlessService', ...names, selector },
-        { condition: 'Unless you can restore it from your chart', lead: 'create it with' },
+        { condition: 'Unless your chart can restore it', lead: `create Service ${names.service} with` },
       )
-    : inWords(names, 'Create it with clusterIP: None and publishNotReadyAddresses: true');
+    : inWords(names, `Create Service ${names.service} with clusterIP: None and publishNotReadyAddresses: true`);
   const state = `Service ${names.service} does not exist, so the pods have no DNS names.`;
   return { cause: 'ServiceMissing', state, step: fix, blocked: namesOf(pods), isSure: true };
 }
@@ -63,8 +63,11 @@ function missedPods(service: k8s.Service, { names, pods }: Governed): Fault | un
   if (blocked.length === 0) return undefined;
   const selector = selectorOf(pods);
   const fix = selector
-    ? step({ kind: 'SetServiceSelector', ...names, selector }, { lead: 'To select them, run', tail: tailFor(service) })
-    : inWords(names, 'Correct its selector');
+    ? step(
+        { kind: 'SetServiceSelector', ...names, selector },
+        { lead: `To correct the selector of Service ${names.service}, run`, tail: tailFor(service) },
+      )
+    : inWords(names, `Correct the selector of Service ${names.service}`);
   const state = `The selector of Service ${names.service} misses ${someOf(blocked)}, so peers cannot resolve them.`;
   return { cause: 'ServiceMissesPods', state, step: fix, blocked, isSure: true };
 }
@@ -76,7 +79,10 @@ function hiddenPods(service: k8s.Service, { names, pods }: Governed): Fault | un
   return {
     cause: 'ServiceHidesPods',
     state: `Service ${names.service} lacks publishNotReadyAddresses, so peers cannot resolve pods that are not Ready: ${someOf(blocked)}.`,
-    step: step({ kind: 'PublishUnreadyPods', ...names }, { lead: 'To set it, run', tail: tailFor(service) }),
+    step: step(
+      { kind: 'PublishUnreadyPods', ...names },
+      { lead: `To publish the pods that are not Ready in Service ${names.service}, run`, tail: tailFor(service) },
+    ),
     blocked,
     isSure: true,
   };
@@ -88,7 +94,10 @@ function notHeadless(service: k8s.Service, { names, pods }: Governed): Fault | u
   return {
     cause: 'ServiceNotHeadless',
     state: `Service ${names.service} is not headless, so DNS may not resolve the pods.`,
-    step: inWords(names, 'Recreate it with clusterIP: None, which cannot be changed in place. Its clients lose its IP'),
+    step: inWords(
+      names,
+      `Recreate Service ${names.service} with clusterIP: None, which cannot be changed in place. Its clients lose its IP`,
+    ),
     blocked: namesOf(pods),
     isSure: false,
   };
