@@ -115,7 +115,7 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('the status of a %s', (ki
     const { verdict, prose } = await statusOf(kind, { 2: podStatus });
     expect([verdict, prose]).toEqual(['findings', expect.stringContaining(`\ndb-2: ${cause}`)]);
     expect(prose).toMatch(/^demo\/db: 1 member not live\. One more failure breaks quorum\./);
-    expect(prose).not.toMatch(/canary|unknown|unreachable/);
+    expect(prose).not.toMatch(/canary|(?<!cause is )unknown|unreachable/);
   });
 
   test('does not take a failing sidecar for the store', async () => {

@@ -246,7 +246,7 @@ describe('a message that does not fit', () => {
     ['in an earlier message', [`${filler}Do not scale up.`, sentences(scale)]],
   ])('only looks at a pod if the warning about a command is %s', (_, causes) => {
     const { rows, commands, text } = shown(withCauses(...causes));
-    expect([rows < 24, commands]).toEqual([true, ['kubectl logs -n db etcd-1']]);
+    expect([rows < 24, commands]).toEqual([true, ['kubectl logs -n db etcd-1 --tail=50']]);
     expect(text).toMatch(/add -o wide\.\n$/);
   });
 

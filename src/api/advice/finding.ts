@@ -23,6 +23,7 @@ export type FindingSource =
   | 'Member'
   | 'Access'
   | 'Data'
+  | 'Log'
   | 'DisruptionGuard'
   | 'Suggestion'
   | 'Remark';

@@ -1,3 +1,4 @@
+import type { Cause } from './causes.ts';
 import type { Finding, FindingSource } from './finding.ts';
 import { lineOf } from './message.ts';
 import { isLook } from './step.ts';
@@ -5,7 +6,7 @@ import type { Step } from './step.ts';
 
 type Ranked = Pick<Finding, 'source'>;
 
-/** The most important first. Only the plugin has those before `QuorumLost`, and `Access` and `Suggestion`. */
+/** The most important first. Only the plugin has those before `QuorumLost`, and `Access`, `Log` and `Suggestion`. */
 const order: readonly string[] = [
   // Nothing else can be trusted while the status is out of date.
   'Status',
@@ -25,6 +26,8 @@ const order: readonly string[] = [
   'Member',
   'Access',
   'Data',
+  // What pods log beside a known cause.
+  'Log',
   'DisruptionGuard',
   // What to do if nothing above has a command.
   'Suggestion',
@@ -53,18 +56,37 @@ export interface NextStep<Each extends Finding = Finding> {
 
 /**
  * The safest step of the most important finding that has a command. A look at a pod is the last choice among those. A step
- * that is only described counts if no finding has one. A remark is never the next thing to do.
+ * that is only described counts if no finding has one. Neither a remark nor a guess is ever the next thing to do.
  */
 export function nextStep<Each extends Finding>(findings: readonly Each[]): NextStep<Each> | undefined {
-  const candidates = ranked(findings).filter(({ source, steps }) => source !== 'Remark' && steps.length > 0);
-  const finding =
+  const candidates = ranked(findings)
+    .filter(({ source }) => source !== 'Remark')
+    .map((finding) => ({ finding, steps: withoutGuesses(finding) }))
+    .filter(({ steps }) => steps.length > 0);
+  const chosen =
     candidates.find(({ steps }) => steps.some((each) => hasCommand(each) && !isLook(each))) ??
     candidates.find(({ steps }) => steps.some(hasCommand)) ??
     candidates[0];
-  if (!finding) return undefined;
-  const first = Math.max(finding.steps.findIndex(hasCommand), 0);
-  const end = finding.steps.findIndex(({ isSequel }, index) => index > first && isSequel !== true);
-  return { finding, steps: finding.steps.slice(0, end === -1 ? undefined : end) };
+  if (!chosen) return undefined;
+  const first = Math.max(chosen.steps.findIndex(hasCommand), 0);
+  const end = chosen.steps.findIndex(({ isSequel }, index) => index > first && isSequel !== true);
+  return { finding: chosen.finding, steps: chosen.steps.slice(0, end === -1 ? undefined : end) };
+}
+
+/** These say that a member does not work, and nothing about why. */
+const symptoms: ReadonlySet<string> = new Set<Cause>(['CauseUnknown', 'InRange', 'MayHaveLostDisk', 'PodNotRunning']);
+
+/** It changes something for a cause that only its condition names. A revert rests on the pods that run on the old template. */
+function isGuess({ risk, condition, command }: Step, { cause }: Finding): boolean {
+  return risk !== 'Reads' && condition !== undefined && symptoms.has(cause) && command.kind !== 'RevertTemplate';
+}
+
+/** Without their sequels, too. */
+function withoutGuesses(finding: Finding): readonly Step[] {
+  return finding.steps.filter((each, index, all) => {
+    const start = all.findLast(({ isSequel }, at) => at <= index && isSequel !== true) ?? each;
+    return !isGuess(each, finding) && !isGuess(start, finding);
+  });
 }
 
 export function hasCommand(step: Step): boolean {

@@ -1,3 +1,4 @@
+import type { Finding } from '../../api/advice/finding.ts';
 import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
 import { projectSet } from '../../controller/cache/projections.ts';
@@ -81,17 +82,25 @@ async function watchRaftCluster(session: Session, name: string): Promise<never> 
   for (let shown: string | undefined; ; await clock.sleep(watchInterval)) {
     try {
       const report = await fromRaftCluster(session, name);
-      if (JSON.stringify(report) === shown) continue;
+      const state = shapeOfReport(report);
+      if (state === shown) continue;
       if (shown !== undefined && output === 'yaml') terminal.print(['---']);
       if (shown !== undefined && output === undefined) terminal.print(['', `--- ${formatTime(clock.now().wall)}`]);
       print(session, report);
-      shown = JSON.stringify(report);
+      shown = state;
     } catch (error) {
       if (shown === undefined || !(error instanceof KubeError)) throw error;
       if (shown !== '') terminal.note(`Retrying: ${error.message}`);
       shown = '';
     }
   }
+}
+
+/** Without the lines of logs, which change while nothing else does. */
+function shapeOfReport({ findings, ...rest }: Report): string {
+  const isFromLog = ({ source, cause }: Finding) =>
+    source === 'Log' || cause === 'CauseUnknown' || cause === 'ErrorsLogged';
+  return JSON.stringify([rest, findings.map((finding) => (isFromLog(finding) ? finding.cause : finding))]);
 }
 
 function print({ terminal, clock, output, isWide }: Session, report: Report): void {

@@ -2,12 +2,14 @@ import { deletionGuardOf } from '../check/deletion-guard.ts';
 import { checkDeadMembers } from './dead-members.ts';
 import { checkDeletingPvcs } from './deleting-pvcs.ts';
 import { checkLogs } from './logs/logs.ts';
+import { checkLostVolumes } from './lost-volumes.ts';
 import { checkNetwork } from './network/network.ts';
 import { checkOfflineStreams } from './offline-streams.ts';
 import { checkReplacements } from './replacements.ts';
 import type { Diagnosis } from './report.ts';
 import { checkSetup } from './setup/setup.ts';
 import type { Subject } from './subject.ts';
+import { checkUnknownCauses } from './unknown-causes.ts';
 import { checkWaiting } from './waiting.ts';
 
 export interface DiagnosisCheck {
@@ -20,10 +22,12 @@ export interface DiagnosisCheck {
 export const diagnosisChecks: readonly DiagnosisCheck[] = [
   { run: checkOfflineStreams, onlyExplains: true },
   { run: checkSetup },
+  { run: checkLostVolumes },
   { run: checkLogs, onlyExplains: true },
   // A fault of the network is the cause only of pods that nothing above explains.
   { run: checkNetwork, onlyExplains: true },
   { run: checkReplacements },
+  { run: checkUnknownCauses },
   { run: checkDeadMembers },
   { run: checkDeletingPvcs },
   { run: checkWaiting, onlyExplains: true },

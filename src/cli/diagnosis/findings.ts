@@ -48,11 +48,11 @@ export function merged(entries: Iterable<readonly [name: string, finding: Findin
   return groups.map(({ first, names, subjects }) => ({ ...first, subjects, label: names.join(', ') }));
 }
 
-/** The advice on a lost volume and on a new template starts with the name of the pod. */
+/** The advice on a new template starts with the name of the pod. */
 export function withoutNeedlessLabel(finding: ReportFinding): ReportFinding {
-  const { cause, steps, label, ...rest } = finding;
-  const namesPod = cause === 'MayHaveLostDisk' || steps[0]?.command.kind === 'RevertTemplate';
-  return namesPod && label === steps.flatMap(podsOf)[0] ? { ...rest, cause, steps } : finding;
+  const { label, ...rest } = finding;
+  const namesPod = rest.steps[0]?.command.kind === 'RevertTemplate';
+  return namesPod && label === rest.steps.flatMap(podsOf)[0] ? rest : finding;
 }
 
 function podsOf({ command }: Step): readonly string[] {

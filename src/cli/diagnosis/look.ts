@@ -1,11 +1,9 @@
 import type { Finding } from '../../api/advice/finding.ts';
-import { step } from '../../api/advice/step.ts';
-import type { Step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
-import { setNameOf } from '../../membership/diagnose/pods/not-running.ts';
+import { lookAt } from '../../membership/diagnose/pods/looks.ts';
+import type { PodState } from '../../membership/diagnose/pods/looks.ts';
 import { found } from './findings.ts';
 import { responds } from './members.ts';
-import type { OtherPod } from './members.ts';
 import type { Diagnosis } from './report.ts';
 
 /**
@@ -27,16 +25,15 @@ export function lookAtMember(diagnosis: Diagnosis, among?: readonly string[]): F
       podStatus !== 'scaled away' && (among?.some((each) => each === name || each === member) ?? true),
   );
   const pod = candidates.find(({ podStatus }) => podStatus !== 'Running') ?? candidates[0];
-  return pod && found('Suggestion', 'CauseUnknown', text`${lookAt(pod, namespace)}`, pod.name);
+  if (!pod) return undefined;
+  const look = lookAt(pod.name, podStates[pod.podStatus] ?? 'unstarted', namespace);
+  return found('Suggestion', 'CauseUnknown', text`${look}`, pod.name);
 }
 
-function lookAt({ name, podStatus }: OtherPod, namespace: string): Step {
-  if (podStatus === 'Running')
-    return step({ kind: 'LookAtPod', namespace, pods: [name] }, { lead: `To see what ${name} reports, run` });
-  if (podStatus === 'CrashLoopBackOff')
-    return step({ kind: 'ShowPreviousLog', namespace, pods: [name] }, { lead: `To see why ${name} fails, run` });
-  const wording = { lead: `To see why ${name} does not run, run` };
-  return podStatus === 'missing'
-    ? step({ kind: 'DescribeStatefulSet', namespace, statefulSet: setNameOf(name) }, wording)
-    : step({ kind: 'DescribePod', namespace, pods: [name] }, wording);
-}
+/** By the pod's status. For any other, its events say more than its log. */
+const podStates: Readonly<Record<string, PodState>> = {
+  missing: 'missing',
+  Running: 'started',
+  CrashLoopBackOff: 'started',
+  Error: 'started',
+};

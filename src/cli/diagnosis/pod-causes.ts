@@ -34,7 +34,9 @@ export function podCauses(inspection: Inspection, known: Known): readonly Report
   for (const [pod, { result }] of raft.newest) {
     if (result.kind === 'view' || down.has(pod) || (explained.has(pod) && !unreached.has(pod))) continue;
     // The source names no pod, so that pods with the same error share a line.
-    const error = text`${evidence('the pod', result.message)}${/[.?!]$/.test(result.message) ? '' : '.'}`;
+    const isOwnError = result.kind === 'failed' && result.isOwnMessage === true;
+    const words = isOwnError ? result.message : evidence('the pod', result.message);
+    const error = text`${words}${/[.?!]$/.test(result.message) ? '' : '.'}`;
     const cause = result.kind === 'failed' && result.failure === 'leaderless' ? 'NoLeader' : 'PodUnread';
     causes.set(
       pod,

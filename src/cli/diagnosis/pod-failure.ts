@@ -8,7 +8,7 @@ import type { Step } from '../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
 import { withFailing } from '../../controller/observe/failing-container.ts';
 import type * as k8s from '../../kube/models.ts';
-import { containerCause, setNameOf } from '../../membership/diagnose/pods/not-running.ts';
+import { containerCause, memoryLimitStep } from '../../membership/diagnose/pods/not-running.ts';
 import { desiredPodsOf } from '../../membership/model/observation.ts';
 import { nodeLost } from '../../membership/model/pod-problem.ts';
 import type { FailingContainer } from '../../membership/model/pod-problem.ts';
@@ -26,6 +26,10 @@ export interface PodFailure {
   readonly details?: OtherCommand;
   /** For a failure that says nothing about the store's data. */
   readonly crash?: ReturnType<typeof containerCause>;
+  /** The container that fails. */
+  readonly container?: string;
+  /** Its node is not Ready, or no node can mount its volume. */
+  readonly isVolumeUnreachable?: boolean;
 }
 
 /** By name, the desired pods of a store that are down. */
@@ -47,7 +51,8 @@ export function podFailure(read: Pod | undefined, settings: Settings): PodFailur
   const notRunning = whyNotRunning(name, { facts, settings, raft: { newest: new Map() } });
   if (!notRunning) return undefined;
   const describe = { kind: 'DescribePod', namespace, pods: [name] } satisfies OtherCommand;
-  if (notRunning.reason === nodeLost) return { cause: `Node ${node} is not Ready.`, details: describe };
+  if (notRunning.reason === nodeLost)
+    return { cause: `Node ${node} is not Ready.`, details: describe, isVolumeUnreachable: true };
   if (terminating) return { cause: 'The pod is terminating.' };
   const phase = at(status, 'phase');
   if (phase === 'Failed' || phase === 'Succeeded') {
@@ -55,11 +60,20 @@ export function podFailure(read: Pod | undefined, settings: Settings): PodFailur
     return { cause: text`The pod has ${ended}${reasonIn(status, 'the kubelet')}`, details: describe };
   }
   const scheduled = listAt(status, 'conditions').find((each) => at(each, 'type') === 'PodScheduled');
-  if (at(scheduled, 'status') === 'False')
-    return { cause: text`The pod is not scheduled${reasonIn(scheduled, 'the scheduler')}`, details: describe };
+  if (at(scheduled, 'status') === 'False') {
+    const cause = text`The pod is not scheduled${reasonIn(scheduled, 'the scheduler')}`;
+    return { cause, details: describe, isVolumeUnreachable: blamesVolume(textAt(scheduled, 'message') ?? '') };
+  }
   if (!failing) return { cause: 'The pod has not started yet.' };
   const { cause, details = describe } = containerFailure(failing, pod);
-  return { cause, details, crash: failing.state === 'exited' ? undefined : containerCause(failing) };
+  const crash = failing.state === 'exited' ? undefined : containerCause(failing);
+  return { cause, details, crash, container: failing.name };
+}
+
+/** The scheduler has no reason but its words. A node that is only full or cordoned may be the one with the volume. */
+function blamesVolume(message: string): boolean {
+  const isVolume = /volume node affinity conflict|PersistentVolume's node affinity|non-existent pv/.test(message);
+  return isVolume && !/Insufficient |Too many pods|were unschedulable/.test(message);
 }
 
 function containerFailure(failing: FailingContainer, { name: pod, namespace, status }: Pod): PodFailure {
@@ -98,24 +112,22 @@ function containerFailure(failing: FailingContainer, { name: pod, namespace, sta
  */
 export function failureFindings(down: ReadonlyMap<string, PodFailure>, repairs: readonly Finding[]) {
   const stepsFor = (pod: string): readonly Step[] => {
-    const { crash, details } = down.get(pod) ?? {};
+    const { crash, details, container = '' } = down.get(pod) ?? {};
     if (!details || !crash || repairs.some(({ cause, subjects }) => cause === crash && subjects.includes(pod)))
       return [];
-    if (crash !== 'OutOfMemory') return [lookAt(pod, details)];
-    const statefulSet = setNameOf(pod);
-    const lead = `Raise the memory limit of that container in the pod template of StatefulSet ${statefulSet}`;
-    return [step({ kind: 'RaiseMemoryLimit', statefulSet }, { lead }), { ...lookAt(pod, details), isSequel: true }];
+    if (crash !== 'OutOfMemory') return [whyItFails(pod, details)];
+    return [memoryLimitStep(pod, container), { ...whyItFails(pod, details), isSequel: true }];
   };
   const causes: readonly ReportFinding[] = merged(
     [...down].map(([pod, { cause, crash }]) => [pod, found('Container', crash ?? 'PodDown', cause, pod)]),
   ).map((finding) => ({ ...finding, steps: stepsFor(finding.subjects[0] ?? '') }));
   const looks = [...down].flatMap(([pod, { details }]) =>
-    details ? found('Member', 'PodDown', text`${lookAt(pod, details)}`, pod) : [],
+    details ? found('Member', 'PodDown', text`${whyItFails(pod, details)}`, pod) : [],
   );
   return { causes, look: causes.some(({ steps }) => steps.length > 0) ? [] : looks.slice(0, 1) };
 }
 
-function lookAt(pod: string, details: OtherCommand): Step {
+export function whyItFails(pod: string, details: OtherCommand): Step {
   return step(details, { lead: `To see why ${pod} fails, run` });
 }
 

@@ -250,6 +250,8 @@ export type ReadResult =
   | (Observed & {
       readonly kind: 'failed';
       readonly failure: ReadFailure;
+      /** The request got no response, so the message has no words of the store. */
+      readonly isOwnMessage?: true;
       /** Why the operator could not log in, if that is the cause. */
       readonly login?: LoginSymptom;
       /** If the node names its cluster without credentials. Another cluster's node rejects this one's. */

@@ -67,7 +67,7 @@ export function classifyReadError(error: unknown): ReadResult & { readonly kind:
   if (error instanceof InvalidResponse) return failed('invalid', error.message, error.fact);
   if (!(error instanceof HttpError)) return failed('unreachable', describeError(error));
   const fact = error.tlsProblem ? tlsFacts[error.tlsProblem] : factByCode[error.code];
-  return failed(failureByCode[error.code], error.message, fact);
+  return { ...failed(failureByCode[error.code], error.message, fact), isOwnMessage: true };
 }
 
 export const tlsFacts: Readonly<Record<TlsProblem, DriverFact>> = {
@@ -110,10 +110,15 @@ const maxEscapeDepth = 2;
 export function excerpt(text: string, ...secrets: readonly (string | undefined)[]): string {
   // Masking takes many passes, and cutting the text first could leave half a secret.
   if (text.length > maxReasonLength) return `(${text.length} characters)`;
-  // Mask the longest first, because one may contain another. Mask before truncating, or half a token would remain.
-  const forms = secrets.flatMap((secret = '') => formsOf(secret)).toSorted((a, b) => b.length - a.length);
-  const redacted = mask(printable(maskEscaped(text, forms, maxEscapeDepth)), forms);
+  const redacted = withoutSecrets(text, ...secrets);
   return redacted.length <= maxExcerptLength ? redacted : `${redacted.slice(0, maxExcerptLength - 3)}...`;
+}
+
+/** As `excerpt`, but of any length. */
+export function withoutSecrets(text: string, ...secrets: readonly (string | undefined)[]): string {
+  // Mask the longest first, because one may contain another.
+  const forms = secrets.flatMap((secret = '') => formsOf(secret)).toSorted((a, b) => b.length - a.length);
+  return mask(printable(maskEscaped(text, forms, maxEscapeDepth)), forms);
 }
 
 /** Encoders differ in what they escape, so the text is decoded instead. It stays decoded only if that revealed a secret. */

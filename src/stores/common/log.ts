@@ -89,6 +89,12 @@ export function matchesIn({ log, end, exitCode }: Run, { wordsOf, start, rules }
     );
 }
 
+/** Whether a rule names the cause of this line. */
+export function isQuotedByRule(line: string, { wordsOf, rules }: LogFormat): boolean {
+  const words = wordsOf(line);
+  return rules.some(({ cause, pattern }) => cause !== 'OtherNamespace' && pattern.test(words));
+}
+
 function after<Line extends { readonly words: string }>(pattern: RegExp, lines: readonly Line[]): readonly Line[] {
   return lines.slice(lines.findLastIndex(({ words }) => pattern.test(words)) + 1);
 }

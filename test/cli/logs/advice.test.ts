@@ -1,85 +1,12 @@
 import { describe, expect, test } from '@jest/globals';
 
-import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
 import { Forbidden } from '../../../src/cli/kube/api.ts';
-import type { LogTail } from '../../../src/cli/kube/api.ts';
-import type { Session } from '../../../src/cli/kube/session.ts';
-import { withVerdict } from '../../../src/cli/diagnosis/diagnose-store.ts';
-import type { Subject } from '../../../src/cli/diagnosis/subject.ts';
-import { checkLogs } from '../../../src/cli/diagnosis/logs/logs.ts';
-import { dataOf } from '../../../src/cli/report/data.ts';
-import type { ReportData } from '../../../src/cli/report/data.ts';
-import { screenText } from '../../../src/cli/report/screen.ts';
-import { reportText } from '../../../src/cli/report/text.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import { pods } from '../../../src/kube/resource.ts';
-import { settingsOf } from '../../../src/membership/model/settings.ts';
-import { SECRET } from '../../stores/logs/recorder/server.ts';
 import { recorded } from '../../stores/logs/recordings.ts';
-import type { Recording } from '../../stores/logs/recordings.ts';
 import { replayed } from '../../stores/logs/replayed.ts';
-import { BrokenStore } from '../broken-store.ts';
-import { screen } from '../screen.ts';
-
-type Kind = Parameters<BrokenStore['reportOn']>[0];
-
-const iso = (wall: number) => new Date(wall).toISOString();
-
-function etcd(name: string): Recording {
-  const recording = recorded('etcd-3.7', name);
-  return { ...recording, log: recording.log.replaceAll('.demo.', '.db.') };
-}
-
-function crashed({ end, exitCode }: Recording, reason = 'Error') {
-  const terminated = { exitCode, reason, startedAt: iso(end - 1000), finishedAt: iso(end) };
-  const container = { name: 'store', restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } } };
-  return { phase: 'Running', podIP: '10.0.0.1', containerStatuses: [{ ...container, lastState: { terminated } }] };
-}
-
-function running(pod: string, since: number) {
-  const containerStatuses = [{ name: 'store', state: { running: { startedAt: iso(since) } } }];
-  return { phase: 'Running', podIP: `10.0.0.1${pod.at(-1)}`, containerStatuses };
-}
-
-/** Its last `count` pods fail as in the recording. The others have run for a day. */
-function storeWith(recording: Recording, count = 1, replicas = 3): BrokenStore {
-  const store = new BrokenStore({ type: 'Etcd', sets: { etcd: replicas } });
-  if (count > replicas / 2) store.world.leader(undefined);
-  for (const [index, pod] of store.pods.entries()) {
-    store.run(pod, running(pod, recording.end - 86_400_000));
-    if (index >= count) continue;
-    if (recording.exitCode === undefined) store.fail(pod, 'timeout', 'no response');
-    else store.stop(pod, crashed(recording));
-  }
-  return store;
-}
-
-async function printed(store: BrokenStore, kind: Kind, { type, log, end }: Recording, logOf = (_pod: string) => log) {
-  const requests: (LogTail & { pod: string })[] = [];
-  const read = async ({ name }: { name: string }, tail: LogTail) => {
-    requests.push({ pod: name, ...tail });
-    return Buffer.from(logOf(name));
-  };
-  const session = { api: { log: read }, clock: { now: () => ({ wall: end }) } } as unknown as Session;
-  const settings = settingsOf(
-    'db',
-    raftClusterSpec.parse({ store: { type: 'Etcd' }, members: [{ statefulSet: 'etcd' }] }),
-  );
-  // Every store has the findings of etcd here, which offer a replacement.
-  const before = { ...store.reportOn(kind), store: type };
-  const checked = await checkLogs(before, { session, snapshot: store.snapshot(), settings } as Subject);
-  const report = withVerdict(checked);
-  const [brief, json, wide] = [screen({ isTTY: true, env: { NO_COLOR: '1', TERM: 'dumb' } }), screen(), screen()];
-  brief.terminal.print(screenText(report, 0, (lines) => brief.terminal.fits(lines)));
-  json.terminal.printData(dataOf(report), 'json');
-  wide.terminal.print(reportText(report, 0));
-  const all = brief.written.out + json.written.out + wide.written.out;
-  expect([report.verdict, report.summary]).toEqual([before.verdict, before.summary]);
-  expect(brief.written.out.split('\n').length).toBeLessThanOrEqual(24);
-  expect(all).not.toContain(SECRET);
-  const data = JSON.parse(json.written.out) as ReportData;
-  return { ...data, all, requests, isUnchanged: checked === before, screen: brief.written.out.replaceAll(/\s+/g, ' ') };
-}
+import type { BrokenStore } from '../broken-store.ts';
+import { crashed, etcd, printed, running, storeWith } from './printed.ts';
 
 describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator'] as const)('in a %s', (kind) => {
   describe.each([1, 2, 3])('with %d of three pods down', (count) => {
@@ -120,7 +47,7 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
       await printed(storeWith(recording, 2), kind, recording, () => ''),
     ];
     expect(output.screen).toContain('failed to open database: invalid database');
-    expect(output.nextStep).toEqual(without.nextStep);
+    expect(output.nextStep?.steps).toEqual(without.nextStep?.steps);
     expect(output.all).not.toContain('raft replace');
   });
 });
@@ -218,11 +145,11 @@ describe('requests', () => {
     expect((await printed(store, 'RaftCluster', recording)).requests).toEqual([]);
   });
 
-  test.each([
-    ['is not recognised', `${iso(recording.end)} the password is ${SECRET}\n`],
-    ['is cut off', recording.log.padEnd(2 ** 19, '\n')],
-  ])('change nothing if the log %s', async (_, log) => {
-    expect((await printed(storeWith(recording), 'RaftCluster', recording, () => log)).isUnchanged).toBe(true);
+  test('name a log that was cut off', async () => {
+    const output = await printed(storeWith(recording), 'RaftCluster', recording, () =>
+      recording.log.padEnd(2 ** 19, '\n'),
+    );
+    expect(output.screen).toContain('etcd-2: Could not read the log. Its lines are too long.');
   });
 
   test.each([

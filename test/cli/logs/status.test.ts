@@ -30,6 +30,6 @@ test.each([
   const [quoted, silent] = [await run({ 'db-0': log }), await run({})];
   expect(quoted.text).toContain('db-0: Its log shows a bad setting: flag provided but not defined: -root-password.');
   expect(quoted.text).toContain('kubectl logs -n demo db-0 -c etcd');
-  expect(silent.text).not.toContain('Its log');
+  expect(silent.text).toContain('db-0: The cause is unknown. Its log is empty.');
   expect(quoted.verdict).toBe(silent.verdict);
 });

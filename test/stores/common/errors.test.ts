@@ -16,7 +16,12 @@ describe('no response', () => {
     ['tls', 'tls'],
     ['tooLarge', 'invalid'],
   ])('%s: %s', (code, failure) =>
-    expect(classifyReadError(new HttpError(code, 'why'))).toEqual({ kind: 'failed', failure, message: 'why' }),
+    expect(classifyReadError(new HttpError(code, 'why'))).toEqual({
+      kind: 'failed',
+      failure,
+      message: 'why',
+      isOwnMessage: true,
+    }),
   );
 
   test('a response that is not HTTP is invalid', () =>

@@ -85,8 +85,20 @@ export const reportCauses = {
     meaning: 'The spec enables the deletion guard, but some deletions are not guarded.',
     remedy: 'Follow the fix in the message (docs/guides/deletion-guard.md).',
   },
+  VolumeUnreachable: {
+    meaning: 'The node of a pod is not Ready, or no node can mount its volume.',
+    remedy: 'Bring the node back. If it is permanently lost, replace the member (docs/guides/replace-member.md).',
+  },
+  ErrorsLogged: {
+    meaning: 'A pod that does not work logs errors or warnings. They may be the cause, or follow from another finding.',
+    remedy: 'Read its whole log.',
+  },
+  NoErrorLogged: {
+    meaning: 'A pod that does not work has logged no error in the last two minutes of its run.',
+    remedy: 'Describe the pod. A failing probe, for example, shows only in its events.',
+  },
   CauseUnknown: {
-    meaning: 'Something is wrong, and nothing that was read shows why.',
+    meaning: 'Something is wrong, and the plugin does not recognise why. It quotes the newest errors of a failing pod.',
     remedy: 'Read the log and the events of the pod. Keep its volume until you know the cause.',
   },
 } as const satisfies Record<string, Definition>;

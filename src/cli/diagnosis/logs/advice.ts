@@ -77,7 +77,7 @@ function revised(
 ): readonly ReportFinding[] {
   const { allowsReplacement } = dataPolicyOf(drivers[store]);
   if (allowsReplacement && needsReplacement.has(cause))
-    return [run.exit ? withCertainReplacement(finding, pod) : finding];
+    return [run.exit ? withCertainReplacement(finding, pod, cause) : finding];
   if (!needsReplacement.has(cause) && !rulesOutReplacement.has(cause)) return [finding];
   const names = new Set([pod, ...members.flatMap((member) => (member.pod === pod ? [member.name, member.id] : []))]);
   const isAboutPod = finding.subjects.length > 0 && finding.subjects.every((each) => names.has(each));
@@ -94,15 +94,16 @@ function revised(
 }
 
 /** The command judges the replacement itself, without any log. A new template may still be the cause. */
-function withCertainReplacement(finding: ReportFinding, pod: string): ReportFinding {
+function withCertainReplacement(finding: ReportFinding, pod: string, cause: LogCause): ReportFinding {
   const index = finding.steps.findIndex((each) => isOn(pod, each) && isReplacement(each));
   if (index === -1) return finding;
   const wording =
     index === 0
-      ? { condition: undefined, lead: 'Replace its member with' }
-      : { condition: 'Otherwise', lead: 'replace its member with' };
+      ? { condition: undefined, lead: `Replace the member of pod ${pod} with` }
+      : { condition: 'Otherwise', lead: `replace the member of pod ${pod} with` };
   return {
     ...finding,
+    cause,
     steps: finding.steps.flatMap((each, at) => {
       if (at === index) return { ...each, ...wording };
       return isOn(pod, each) && isLogStep(each) ? [] : each;

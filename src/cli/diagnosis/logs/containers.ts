@@ -1,4 +1,4 @@
-/** The store's own container in each pod, and whose log may say why the store is not healthy. */
+/** The container in each pod whose log may say why the store is not healthy. */
 import type { Command } from '../../../api/advice/command.ts';
 import { storeAmong } from '../../../controller/observe/failing-container.ts';
 import type * as k8s from '../../../kube/models.ts';
@@ -18,6 +18,8 @@ export interface StoreContainer extends Peer {
 }
 
 export interface ContainerRun {
+  /** False for an init container or a sidecar that keeps the store from running. */
+  readonly isOfStore: boolean;
   /** The container has restarted since, or waits to. */
   readonly isPrevious: boolean;
   /** The command that shows this run. */
@@ -38,17 +40,26 @@ export function storeContainers({ namespace, sets, pods }: Snapshot, settings: S
     const log = { kind: 'ShowContainerLog', namespace, pod: name, container, isPrevious: false } as const;
     if (!failure) {
       const runsSince = parseTime(textAt(status, 'state', 'running', 'startedAt') ?? '');
-      return runsSince === undefined ? down : { ...down, runsSince, run: { log, isPrevious: false } };
+      return runsSince === undefined ? down : { ...down, runsSince, run: { log, isPrevious: false, isOfStore: true } };
     }
-    const isPrevious = at(status, 'state', 'terminated') === undefined;
-    const exit = at(status, isPrevious ? 'lastState' : 'state', 'terminated');
     const { details } = failure;
-    const hasCrashed = details?.kind === 'ShowContainerLog' && details.container === container;
     // Kubernetes has the cause of any other failure.
-    if (!hasCrashed || exit === undefined || at(exit, 'reason') === 'OOMKilled') return down;
-    const ended = { code: Number(at(exit, 'exitCode')), at: parseTime(textAt(exit, 'finishedAt') ?? '') };
-    return { ...down, run: { log: details, isPrevious, exit: ended } };
+    if (details?.kind !== 'ShowContainerLog') return down;
+    const run = failedRun(pod, details);
+    return run ? { ...down, run: { ...run, isOfStore: details.container === container } } : down;
   });
+}
+
+function failedRun(pod: Pod | undefined, log: ContainerRun['log']): Omit<ContainerRun, 'isOfStore'> | undefined {
+  const statuses = [...listAt(pod?.status, 'initContainerStatuses'), ...listAt(pod?.status, 'containerStatuses')];
+  const status = statuses.find((each) => at(each, 'name') === log.container);
+  const hasEnded = at(status, 'state', 'terminated') !== undefined;
+  // The store waits for a container that runs.
+  if (at(status, 'state', 'running') !== undefined && !log.isPrevious) return { log, isPrevious: false };
+  const exit = at(status, hasEnded ? 'state' : 'lastState', 'terminated');
+  if (exit === undefined || at(exit, 'reason') === 'OOMKilled') return undefined;
+  const ended = { code: Number(at(exit, 'exitCode')), at: parseTime(textAt(exit, 'finishedAt') ?? '') };
+  return { log, isPrevious: !hasEnded, exit: ended };
 }
 
 function statusOf({ spec, status }: Pod, adminPort: number): k8s.ContainerStatus | undefined {

@@ -8,8 +8,10 @@ import type { Peer } from './peers.ts';
 const symptoms: ReadonlySet<string> = new Set([
   'AdminUnreachable',
   'DataNotCompared',
+  'ErrorsLogged',
   'InRange',
   'MemberNotLive',
+  'NoErrorLogged',
   'NoLeader',
   'NoPodReady',
   'NotAsked',
@@ -32,16 +34,20 @@ export function showsLostPeer({ cause }: Finding): boolean {
   return cause === 'PeerUnreachable' || cause === 'PeerUnresolved';
 }
 
+/** The findings that name a cause, and not only a symptom. */
+export function explanations({ members, findings }: Diagnosis): readonly Finding[] {
+  const hasLeader = members.some(({ role }) => role === 'leader');
+  return findings.filter(
+    (finding) => isCause(finding) && !symptoms.has(finding.cause) && !(hasLeader && failedJoins.has(finding.cause)),
+  );
+}
+
 /** The pods that log a lost peer, or have run for a while outside the cluster without a known cause. */
 export function cutOffPods(diagnosis: Diagnosis, pods: readonly Peer[], now: number): ReadonlySet<string> {
   const { members, findings, staleness, quorum = Math.floor(pods.length / 2) + 1 } = diagnosis;
   const hasLeader = members.some(({ role }) => role === 'leader');
   const logged = findings.filter(showsLostPeer);
-  const known = findings
-    .filter((finding) => !showsLostPeer(finding))
-    .filter(
-      (finding) => isCause(finding) && !symptoms.has(finding.cause) && !(hasLeader && failedJoins.has(finding.cause)),
-    );
+  const known = explanations(diagnosis).filter((finding) => !showsLostPeer(finding));
   if (staleness || known.some(({ subjects }) => subjects.length === 0)) return new Set();
   const isLeaderless = findings.some(({ source }) => source === 'QuorumLost');
   const silent = findings.filter(({ cause }) => cause === 'PodSilent');

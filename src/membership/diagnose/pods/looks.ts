@@ -18,7 +18,7 @@ export function withLook(finding: Finding, cluster: ClusterAssessment): Finding 
       ...finding.steps,
       ...podsToLookAt(finding, cluster)
         .slice(0, 1)
-        .map((pod) => lookAt(pod, cluster.context)),
+        .map((pod) => lookAt(pod, stateOf(pod, cluster.context), cluster.context.settings.namespace)),
     ],
   };
 }
@@ -44,13 +44,19 @@ function podsToLookAt({ source, subjects }: Finding, { context, assessments }: C
   return [...pods.filter((pod) => context.raft.views.every((each) => each.pod !== pod)), ...pods];
 }
 
-function lookAt(pod: string, context: Context): Step {
-  const { facts } = context;
-  const { namespace } = context.settings;
-  // A container that has not started has no log.
-  if (whyNotRunning(pod, context)?.reason === 'Pending')
+/** A container that has not started has no log. */
+export type PodState = 'missing' | 'unstarted' | 'started';
+
+function stateOf(pod: string, context: Context): PodState {
+  if (whyNotRunning(pod, context)?.reason === 'Pending') return 'unstarted';
+  return typeof context.facts.pods.get(pod) === 'object' ? 'started' : 'missing';
+}
+
+/** The step for any pod for which nothing better is known. The plugin uses it too. */
+export function lookAt(pod: string, state: PodState, namespace: string): Step {
+  if (state === 'unstarted')
     return step({ kind: 'LookAtEvents', namespace, pods: [pod] }, { lead: `To see why ${pod} has not started, run` });
-  return typeof facts.pods.get(pod) === 'object'
+  return state === 'started'
     ? step({ kind: 'LookAtPod', namespace, pods: [pod] }, { lead: `To see what ${pod} reports, run` })
     : step(
         { kind: 'LookAtStatefulSet', namespace, statefulSet: setNameOf(pod) },

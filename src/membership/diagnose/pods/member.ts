@@ -1,7 +1,7 @@
 import { diagnosed } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { step, stoppingStep } from '../../../api/advice/step.ts';
-import { sentences, text } from '../../../api/advice/text.ts';
+import { detail, sentences, text } from '../../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Assessment } from '../../assess/assessment.ts';
 import { guardedAmong } from '../../assess/deletion-guard.ts';
@@ -67,7 +67,8 @@ function lostDiskAdvice({ id, pod: name, podOrdinal }: Target, cluster: ClusterA
   const pod = String(name);
   const about = { namespace: settings.namespace, pods: [pod] };
   const check = sentences(
-    `Pod ${pod} is crash-looping and may have lost its volume.`,
+    // The plugin shows the log instead.
+    detail(`Pod ${pod} is crash-looping and may have lost its volume.`),
     revertAdvice({ pod }, context),
     replaceStep(pod, { condition: damagedData }, context),
     crashLogAdvice(pod, { lead: 'Check', tail: ` (${runbook}).` }, context),

@@ -50,16 +50,20 @@ export function containerAdvice(pod: string, evidence: PodEvidence): Message | u
   const subject = `${nouns[role]} ${name} of pod ${pod}`;
   const about = diagnosed(cause, [pod]);
   if (cause === 'OutOfMemory') {
-    const statefulSet = setNameOf(pod);
-    const lead = `Raise the memory limit of container ${name} in the pod template of StatefulSet ${statefulSet}`;
     const killed = say(`${role === 'store' ? `Pod ${pod}` : subject} was OOMKilled. `);
-    return text`${about}${killed}${step({ kind: 'RaiseMemoryLimit', statefulSet }, { lead })}`;
+    return text`${about}${killed}${memoryLimitStep(pod, name)}`;
   }
   const describe = step({ kind: 'DescribePod', namespace, pods: [pod] }, { lead: 'Check' });
   if (state === 'slow') return text`${about}${say(`Pod ${pod} has been starting for over 2 minutes. `)}${describe}`;
   if (state === 'blocked') return text`${about}${say(`${subject} cannot start (${failing.problem}). `)}${describe}`;
   const log = step({ kind: 'ShowInitLog', namespace, pods: [pod], values: [name] }, { lead: 'Check' });
   return text`${about}${say(`${subject} ${state === 'unready' ? 'is not Ready' : 'fails'}. `)}${log}`;
+}
+
+export function memoryLimitStep(pod: string, container: string): Step {
+  const statefulSet = setNameOf(pod);
+  const lead = `Raise the memory limit of container ${container} in the pod template of StatefulSet ${statefulSet}`;
+  return step({ kind: 'RaiseMemoryLimit', statefulSet }, { lead });
 }
 
 /** For a pod whose store runs. A failing mesh proxy cuts the store off, and any failing sidecar makes the pod unready. */

@@ -1,0 +1,126 @@
+/** Picks the lines of any log that most likely say why its process fails. It knows levels, and no store's errors. */
+import { formatTime, parseTime } from '../../../ports/wall-time.ts';
+import type { Run } from '../../../stores/common/log.ts';
+
+export interface Excerpt {
+  /** `last`: the log has no error, and this is its last line. */
+  readonly level: 'last' | 'warning' | 'error' | 'fatal';
+  /** Distinct, and the oldest first. They may contain credentials. */
+  readonly lines: readonly Line[];
+  /** When the newest was logged, if that was long before the end of the run. */
+  readonly staleSince: string | undefined;
+}
+
+export interface Line {
+  /** As it was logged. */
+  readonly raw: string;
+  /** Without its time and level. */
+  readonly words: string;
+  readonly time: number;
+  /** Undefined if the line has none, as in the output of a script. */
+  readonly level: Level | undefined;
+}
+
+type Level = 'info' | 'warning' | 'error' | 'fatal';
+
+const maxLines = 3;
+/** A longer line is cut before anything else reads it. */
+const maxLineLength = 8192;
+/** Milliseconds. A server repeats an error that lasts within this time. */
+const recent = 120_000;
+
+/** The newest lines of the highest level, or else the last line. Undefined for an empty log. */
+export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
+  const all = linesOf(log);
+  const last = all.at(-1);
+  if (!last) return undefined;
+  const hasExited = exitCode !== undefined;
+  const levelOf = (line: Line) => line.level ?? (readsAsError(line.raw) ? (hasExited ? 'fatal' : 'error') : 'info');
+  const problems = all.filter((line) => levelOf(line) !== 'info');
+  const current = problems.filter(({ time }) => time >= end - recent);
+  const candidates = current.length > 0 ? current : problems;
+  const level = (['fatal', 'error', 'warning'] as const).find((each) =>
+    candidates.some((line) => levelOf(line) === each),
+  );
+  // What a process prints past its logger, just before it exits, says more than a warning.
+  const isLastWord = hasExited && last.level === undefined && level === 'warning';
+  if (level === undefined || isLastWord) return { level: 'last', lines: [last], staleSince: undefined };
+  const newestFirst = candidates.filter((line) => levelOf(line) === level).toReversed();
+  const groups = [...Map.groupBy(newestFirst, ({ words }) => shapeOf(words)).values()];
+  // A server warns once about its settings, and repeatedly about what it cannot do.
+  const repeated = level === 'warning' && !hasExited ? groups.filter(({ length }) => length > 1) : [];
+  const distinct = (repeated.length > 0 ? repeated : groups).flatMap(([line]) => line ?? []);
+  const staleSince = current.length > 0 ? undefined : formatTime(distinct[0]?.time ?? end);
+  return { level, lines: distinct.slice(0, maxLines).toReversed(), staleSince };
+}
+
+/** Equal for lines that differ only in counts, addresses, ordinals and IDs. */
+export function shapeOf(words: string): string {
+  return words.replace(/^panic: /, '').replaceAll(/[\da-f]*\d[\da-f]*/gi, '0');
+}
+
+function linesOf(log: string): readonly Line[] {
+  const entries: { time: number; raw: string }[] = [];
+  for (const line of log.split(/\r?\n/)) {
+    const space = line.indexOf(' ');
+    const time = parseTime(line.slice(0, space));
+    // oxlint-disable-next-line no-control-regex -- it removes the colours of start scripts
+    const raw = line.slice(space + 1, space + 1 + maxLineLength).replaceAll(/\u001b\[[\d;]*m/g, '');
+    const previous = entries.at(-1);
+    if (space === -1 || time === undefined || raw.trim() === '') continue;
+    // Vault continues a value on further lines.
+    const continued = /^ +(?:\||\w+=$)/.test(raw) && previous !== undefined;
+    if (!continued) entries.push({ time, raw });
+    else if (previous.raw.length < maxLineLength) previous.raw += ` ${raw.replace(/^ +\|?/, '').trim()}`;
+  }
+  return entries.map((entry) => ({ ...entry, ...(fromJson(entry.raw) ?? fromText(entry.raw)) }));
+}
+
+/** Other fields can hold arguments, keys and values. */
+function fromJson(raw: string): Pick<Line, 'words' | 'level'> | undefined {
+  if (!raw.startsWith('{')) return undefined;
+  const entry = parsed(raw);
+  const first = (...keys: readonly string[]) =>
+    keys.map((key) => entry.get(key) ?? entry.get(`@${key}`)).find((value) => typeof value === 'string');
+  const words = [first('msg', 'message'), first('error', 'err'), first('path')].filter(Boolean).join(': ');
+  return {
+    words: words || 'an entry without a message',
+    level: levelNamed(first('level', 'severity') ?? '') ?? 'info',
+  };
+}
+
+function parsed(json: string): ReadonlyMap<string, unknown> {
+  try {
+    return new Map(Object.entries(Object(JSON.parse(json))));
+  } catch {
+    return new Map();
+  }
+}
+
+/** Up to a time, a process ID and a program's name stand before the level. */
+const levelInText =
+  /^(?:\S{1,40}\s+){0,4}?(?:\[([A-Za-z]{3,7})\]|level=([a-z]{3,7})|([A-Z]{3,7})|(?<=\t)([a-z]{4,6})(?=\t)):?\s+(?:==> )?/;
+
+function fromText(raw: string): Pick<Line, 'words' | 'level'> {
+  const [prefix = '', ...names] = levelInText.exec(raw) ?? [];
+  const level = levelNamed(names.find(Boolean) ?? '');
+  return { words: level === undefined ? raw : raw.slice(prefix.length), level };
+}
+
+const levels: Readonly<Record<Level, RegExp>> = {
+  fatal: /^(?:fatal|ftl|d?panic|crit)$/i,
+  error: /^(?:error|err)$/i,
+  warning: /^(?:warning|warn|wrn)$/i,
+  info: /^(?:info|inf|notice|debug|dbg|trace|trc)$/i,
+};
+
+function levelNamed(name: string): Level | undefined {
+  return (['fatal', 'error', 'warning', 'info'] as const).find((level) => levels[level].test(name));
+}
+
+/** Usage texts are indented, and the frames of a stack trace are calls. */
+function readsAsError(raw: string): boolean {
+  return /^\S/.test(raw) && !/^(?:created by |\S+\(.*\)$)/.test(raw) && errorWords.test(raw);
+}
+
+const errorWords = /\b(?:error|fatal|panic|failed|cannot|unable to|invalid|denied|no such|not (?:found|defined))\b/i;
