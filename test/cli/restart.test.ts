@@ -55,6 +55,7 @@ class FakeCluster {
     };
     const api = {
       serves: async () => false,
+      allows: async () => true,
       list: async ({ plural }: { plural: string }) => (plural === 'pods' ? this.#pods() : [this.#set()]),
       get: async () => ({ metadata: { ...metadataOf('pvc'), creationTimestamp: '2020-01-01T00:00:00Z' } }),
       find: async ({ plural }: { plural: string }) => (plural === 'leases' ? this.lease : api.get()),

@@ -1,35 +1,42 @@
 import { expect, test } from '@jest/globals';
 
+import { init } from '../../src/cli/commands/init.ts';
+import { scan } from '../../src/cli/commands/scan.ts';
 import { status } from '../../src/cli/commands/status.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
 import { etcd, etcdContainer, fakeCluster, metadataOf } from './fake-cluster.ts';
 
 const pvc = { name: 'data', persistentVolumeClaim: { claimName: 'data-db-0' } };
-const others = [
-  { name: 'scratch', emptyDir: {} },
-  { name: 'local', hostPath: { path: '/mnt' } },
-];
+const scratch = { name: 'scratch', emptyDir: {} };
 const mount = (name: string, mountPath: string) => ({ volumeMounts: [{ name, mountPath }] });
 
-async function etcdStatus(mounts: object, hasPvcs = true): Promise<ReportData> {
-  const { session, written } = await fakeCluster({
+const target = { kind: 'StatefulSet', names: ['db'] } as const;
+
+async function etcdWith(mounts: object, hasPvcs = true) {
+  return fakeCluster({
     containers: [
       { ...etcdContainer, args: ['--data-dir=/data'], ...mounts },
       { name: 'reloader', image: 'reloader', ...mount('data', '/data') },
     ],
-    volumes: [pvc, ...others],
+    volumes: [pvc, scratch],
     hasPvcs,
     pods: [etcd],
     output: 'json',
   });
-  await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
+}
+
+async function etcdStatus(mounts: object, hasPvcs = true): Promise<ReportData> {
+  const { session, written } = await etcdWith(mounts, hasPvcs);
+  await status(session, target, {});
   return JSON.parse(written.out) as ReportData;
 }
 
 test.each([
   ['nothing', {}],
   ['only an emptyDir for something else', mount('scratch', '/run')],
-])('a store that mounts %s while a sidecar has its PVC is a finding', async (_, mounts) => {
+  ['its PVC beside its data directory', mount('data', '/elsewhere')],
+  ['an emptyDir at its data directory', mount('scratch', '/data')],
+])('a store that has a PVC and mounts %s is a finding', async (_, mounts) => {
   const { verdict, findings } = await etcdStatus(mounts);
   expect(verdict).toBe('findings');
   expect(findings[0]).toMatchObject({
@@ -41,12 +48,42 @@ test.each([
 
 test.each([
   ['mounts its PVC', mount('data', '/data'), true],
-  ['mounts a PVC that may be its data', mount('data', '/elsewhere'), true],
-  ['mounts another lasting volume', mount('local', '/elsewhere'), true],
-  ['keeps its data in an emptyDir on purpose', mount('scratch', '/data'), true],
+  ['keeps its data in an emptyDir and has no PVC', mount('scratch', '/data'), false],
   ['has no PVC of its own', {}, false],
 ])('a store that %s is healthy', async (_, mounts, hasPvcs) => {
   expect((await etcdStatus(mounts, hasPvcs)).verdict).toBe('healthy');
+});
+
+test('status, scan and init report it alike', async () => {
+  const [ofScan, ofInit] = [await etcdWith({}), await etcdWith({})];
+  expect(await scan(ofScan.session, {})).toBe('findings');
+  await init(ofInit.session, target, {});
+  const { summary } = await etcdStatus({});
+  expect(summary).toMatch(/^The data is not on the PVCs\./);
+  expect(JSON.parse(ofScan.written.out)).toMatchObject({ items: [{ summary }] });
+  expect(ofInit.written.err.replaceAll(/\s+/g, ' ')).toContain(summary);
+});
+
+test.each([
+  ['/raft', 'healthy'],
+  ['/tmp/raft', 'findings'],
+])('a directory %s that only a ConfigMap names is %s', async (path, verdict) => {
+  const volumeMounts = [
+    { name: 'data', mountPath: '/raft' },
+    { name: 'config', mountPath: '/vault/config' },
+  ];
+  const data = { 'vault.hcl': `storage "raft" {\n  path = "${path}"\n}` };
+  const { session, written } = await fakeCluster({
+    containers: [{ name: 'server', image: 'hashicorp/vault', args: ['server'], volumeMounts }],
+    volumes: [pvc, { name: 'config', configMap: { name: 'config' } }],
+    hasPvcs: true,
+    pods: [() => [503, {}]],
+    objects: { configmaps: [0].map(() => ({ metadata: metadataOf('config'), data })) },
+    output: 'json',
+  });
+  await status(session, target, {});
+  const { findings } = JSON.parse(written.out) as ReportData;
+  expect(findings.some(({ cause }) => cause === 'PvcNotMounted')).toBe(verdict === 'findings');
 });
 
 interface Vault {

@@ -3,7 +3,7 @@ import { counted } from '../../api/text.ts';
 import type { Api } from '../kube/api.ts';
 import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
 import type { DeletionGuard } from '../diagnosis/report.ts';
-import { cachedReads } from './cached-reads.ts';
+import { cachedReads } from '../kube/cached-reads.ts';
 import { checkDeletionGuards } from './guards.ts';
 
 /** The verdict of `check` on `spec.deletionGuard`, as `status` shows it. The operator reads no policy, so no condition has it. */

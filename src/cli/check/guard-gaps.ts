@@ -22,7 +22,7 @@ import { at, Forbidden, listAt } from '../kube/api.ts';
 import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
 import { needsAttention, remedyFor } from '../diagnosis/operation.ts';
 import { conditionOf } from '../diagnosis/report.ts';
-import type { Reads } from './cached-reads.ts';
+import type { Reads } from '../kube/cached-reads.ts';
 import type { Operator } from './installation.ts';
 import { namespaces } from './resources.ts';
 

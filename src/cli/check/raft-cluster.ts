@@ -12,7 +12,7 @@ import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
 import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
 import { needsAttention, remedyFor } from '../diagnosis/operation.ts';
 import { conditionOf } from '../diagnosis/report.ts';
-import type { Reads } from './cached-reads.ts';
+import type { Reads } from '../kube/cached-reads.ts';
 import { checkClientPort } from './client-port.ts';
 import { installStep } from './guard-setup.ts';
 import { checkGuards } from './guards.ts';

@@ -2,7 +2,7 @@ import { step } from '../../api/advice/step.ts';
 import { text } from '../../api/advice/text.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
-import { cachedReads } from '../check/cached-reads.ts';
+import { cachedReads } from '../kube/cached-reads.ts';
 import { checkCrd, checkOperator, findOperators } from '../check/installation.ts';
 import type { Operator } from '../check/installation.ts';
 import { checkPrerequisites, checkVersion } from '../check/prerequisites.ts';
@@ -14,6 +14,7 @@ import type { Line } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 import { worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
+import { ifPermitted } from '../diagnosis/unread.ts';
 import { listDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
 
 export interface CheckFlags {
@@ -55,7 +56,7 @@ async function checkInstallation(session: Session, { allNamespaces }: CheckFlags
     const results: CheckResult[] = [];
     const reads = cachedReads(api);
     for (const [name, inNamespace] of Map.groupBy(objects ?? [], ({ metadata }) => metadata.namespace ?? '')) {
-      const deleting = await listDeletingPvcs(api, name);
+      const deleting = (await ifPermitted('the PVCs', listDeletingPvcs(api, name))).value ?? new Set<string>();
       for (const object of inNamespace) {
         const found = [
           ...(await checkRaftCluster(api, object, operators, reads)),

@@ -15,7 +15,7 @@ import type { Snapshot } from '../kube/snapshot.ts';
 import type { Line } from '../io/terminal.ts';
 import { dataOf } from '../report/data.ts';
 import { found, isCause, noteOf, orNoStep } from '../diagnosis/findings.ts';
-import { cachedReads } from '../check/cached-reads.ts';
+import { cachedReads } from '../kube/cached-reads.ts';
 import { diagnoseStore, withVerdict } from '../diagnosis/diagnose-store.ts';
 import type { Subject } from '../diagnosis/subject.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
@@ -34,7 +34,7 @@ const concurrency = 8;
 interface Listed {
   readonly pods: Snapshot['pods'];
   readonly raftClusters: readonly RaftClusterObject[];
-  readonly lists: Subject['lists'];
+  readonly reads: Subject['reads'];
 }
 
 /** Text rows are printed as they arrive. JSON and YAML are one document, in the order of the StatefulSets. */
@@ -51,7 +51,7 @@ export async function scan(session: Session, flags: ScanFlags): Promise<Verdict>
   const list = async (name: string) => ({
     pods: await listPods(api, name),
     raftClusters: raftClusters.filter(({ metadata }) => metadata.namespace === name),
-    lists: cachedReads(api),
+    reads: cachedReads(api),
   });
   const listedIn = async (name: string) => {
     const result = listed.get(name) ?? list(name);
@@ -92,7 +92,7 @@ async function reportOn(
   const [{ set, type }] = group;
   const { namespace, name } = set;
   try {
-    const { pods, raftClusters, lists } = await listedIn(namespace);
+    const { pods, raftClusters, reads } = await listedIn(namespace);
     const inspection = await inspect(session, {
       group,
       named: [],
@@ -100,7 +100,7 @@ async function reportOn(
       flags: {},
       mayUseSecrets: useSecrets === true,
     });
-    return await diagnoseStore(session, { inspection, raftClusters }, { isQuick: true, lists });
+    return await diagnoseStore(session, { inspection, raftClusters }, { isQuick: true, reads });
   } catch (error) {
     const about = { namespace, name, store: type, statefulSets: group.map((each) => each.set.name) };
     const finding = orNoStep(found('Access', 'QueryFailed', messageOf(error)), 'The plugin has not seen the store.');

@@ -9,7 +9,7 @@ import type { Verdict } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { dataOf } from '../report/data.ts';
-import { cachedReads } from '../check/cached-reads.ts';
+import { cachedReads } from '../kube/cached-reads.ts';
 import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
 import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
@@ -44,7 +44,7 @@ export async function statusOfAll(session: Session, allNamespaces: boolean): Pro
 /** A RaftCluster that cannot be read is reported as an error, and does not hide the others. */
 async function reportsIn(session: Session, namespace: string, objects: readonly RaftClusterObject[]) {
   const { api, terminal } = session;
-  const lists = cachedReads(api);
+  const reads = cachedReads(api);
   const [sets, pods] = await Promise.all([api.list(statefulSets, { namespace }), listPods(api, namespace)]);
   const reports = objects.map(async (object) => {
     try {
@@ -57,7 +57,7 @@ async function reportsIn(session: Session, namespace: string, objects: readonly 
         own.map((set) => projectSet(set)),
         pods,
       );
-      return await diagnoseStore(session, { cluster, snapshot }, { isQuick: true, lists });
+      return await diagnoseStore(session, { cluster, snapshot }, { isQuick: true, reads });
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       terminal.error(`${namespace}: ${error.message}`);

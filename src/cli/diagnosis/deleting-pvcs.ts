@@ -4,19 +4,17 @@ import { text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
 import { persistentVolumeClaims } from '../../kube/resource.ts';
 import { deletingPvcsWarning } from '../../membership/views/volumes.ts';
-import { Forbidden, listAt, textAt } from '../kube/api.ts';
+import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { found } from './findings.ts';
 import type { Diagnosis } from './report.ts';
+import { ifPermitted } from './unread.ts';
 import type { Subject } from './subject.ts';
 
-/** By name. Empty without the permission to list PVCs, which is optional. */
+/** By name. */
 export async function listDeletingPvcs(api: Pick<Api, 'list'>, namespace: string): Promise<ReadonlySet<string>> {
-  const objects = await api.list(persistentVolumeClaims, { namespace }).catch((error: unknown) => {
-    if (error instanceof Forbidden) return [];
-    throw error;
-  });
+  const objects = await api.list(persistentVolumeClaims, { namespace });
   return new Set(objects.flatMap(({ metadata }) => (metadata.deletionTimestamp === undefined ? [] : metadata.name)));
 }
 
@@ -33,9 +31,10 @@ export function pvcsInUse(
 }
 
 /** Makes such PVCs a finding. */
-export async function checkDeletingPvcs(diagnosis: Diagnosis, { lists, snapshot }: Subject): Promise<Diagnosis> {
-  const names = pvcsInUse(await listDeletingPvcs(lists, snapshot.namespace), diagnosis.statefulSets, snapshot.pods);
-  if (names.length === 0) return diagnosis;
+export async function checkDeletingPvcs(diagnosis: Diagnosis, { reads, snapshot }: Subject): Promise<Diagnosis> {
+  const { value, unread } = await ifPermitted('the PVCs', listDeletingPvcs(reads, snapshot.namespace));
+  const names = value ? pvcsInUse(value, diagnosis.statefulSets, snapshot.pods) : [];
+  if (names.length === 0) return { ...diagnosis, findings: [...diagnosis.findings, ...unread] };
   const backUp = step({ kind: 'BackUpDeletingPvcs', pvcs: names }, { lead: deletingPvcsWarning(names), tail: '' });
   const headline = { verdict: 'findings', text: `${counted(names.length, 'PVC')} being deleted.` } as const;
   return {

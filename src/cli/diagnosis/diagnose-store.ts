@@ -1,12 +1,12 @@
 /** The one way to a report, so that every command reaches the same verdict on a store. */
 import { ranked } from '../../api/advice/ranking.ts';
-import { KubeError } from '../../kube/kube-error.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
 import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
-import { CommandError, worstOf } from '../io/outcome.ts';
+import { worstOf } from '../io/outcome.ts';
 import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { viaRaftCluster, viaStatefulSets } from '../io/steps.ts';
+import { cachedReads } from '../kube/cached-reads.ts';
 import type { Session } from '../kube/session.ts';
 import { withEverySet } from './access-advice.ts';
 import { diagnosisChecks } from './checks.ts';
@@ -15,21 +15,22 @@ import { diagnosisFromRaftCluster, readRaftCluster } from './from-raft-cluster.t
 import type { StoredCluster } from './from-raft-cluster.ts';
 import { operationOf } from './operation.ts';
 import type { Diagnosis, Report } from './report.ts';
+import { optionalRead } from './unread.ts';
 import type { QueriedStore, Source, Subject } from './subject.ts';
 
 interface Options {
   /** Skips the checks that only explain the verdict. */
   readonly isQuick?: boolean;
-  /** Lets several diagnoses share their lists. */
-  readonly lists?: Subject['lists'];
+  /** Lets several diagnoses share their reads. */
+  readonly reads?: Subject['reads'];
 }
 
-type Start = readonly [Diagnosis, Omit<Subject, 'session' | 'lists'>];
+type Start = readonly [Diagnosis, Omit<Subject, 'session' | 'reads'>];
 
 export async function diagnoseStore(session: Session, source: Source, options: Options = {}): Promise<Report> {
-  const { isQuick = false, lists = session.api } = options;
+  const { isQuick = false, reads = cachedReads(session.api) } = options;
   const [start, about] = 'inspection' in source ? await fromPods(session, source) : fromRaftCluster(source);
-  const subject = { ...about, session, lists };
+  const subject = { ...about, session, reads };
   let diagnosis = start;
   // A store without Raft has no members to check.
   for (const { run, onlyExplains } of start.usesRaft === false ? [] : diagnosisChecks) {
@@ -59,28 +60,24 @@ function fromRaftCluster({ cluster, snapshot }: Exclude<Source, QueriedStore>): 
 /** A RaftCluster adds what one query cannot show. */
 async function fromPods(session: Session, source: QueriedStore): Promise<Start> {
   const { snapshot, context } = source.inspection;
-  const cluster = await managerOf(session, source);
+  // The verdict comes from the pods, so it stands without the RaftCluster.
+  const { value: cluster, unread } = await optionalRead('the RaftCluster', managerOf(session, source));
   const { members, copyCheck } = cluster?.status ?? {};
   const inspection = { ...source.inspection, context: withRecordedDifferences(context, copyCheck?.differences) };
   const given = withEverySet(inspection);
   const operation = cluster && operationOf({ ...cluster, namespace: snapshot.namespace });
   const about = { cluster, inspection, snapshot, settings: context.settings, given };
+  const diagnosis = diagnosisFromPods(inspection, source.retry, members);
   return [
-    { ...diagnosisFromPods(inspection, source.retry, members), ...(operation && { operation }) },
+    { ...diagnosis, findings: [...diagnosis.findings, ...unread], ...(operation && { operation }) },
     { ...about, via: viaStatefulSets(inspection.given) },
   ];
 }
 
-/** The verdict comes from the pods, so a RaftCluster that cannot be read is only left out. */
 async function managerOf({ api }: Session, source: QueriedStore): Promise<StoredCluster | undefined> {
   const { namespace, sets } = source.inspection.snapshot;
   const names = [...sets.keys()];
-  try {
-    const objects = source.raftClusters ?? (await raftClustersNear(api, namespace, names));
-    const object = objects.find((each) => managesAny(each, names));
-    return object && readRaftCluster(object);
-  } catch (error) {
-    if (error instanceof CommandError || error instanceof KubeError) return undefined;
-    throw error;
-  }
+  const objects = source.raftClusters ?? (await raftClustersNear(api, namespace, names));
+  const object = objects.find((each) => managesAny(each, names));
+  return object && readRaftCluster(object);
 }

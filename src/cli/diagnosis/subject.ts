@@ -3,7 +3,7 @@ import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import type { StoreArguments } from '../io/repeated-flags.ts';
-import type { Api } from '../kube/api.ts';
+import type { Reads } from '../kube/cached-reads.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import type { StoredCluster } from './from-raft-cluster.ts';
@@ -22,8 +22,8 @@ export interface QueriedStore {
 /** What every check is given. */
 export interface Subject {
   readonly session: Session;
-  /** For a list that all stores of a namespace share. */
-  readonly lists: Pick<Api, 'list'>;
+  /** Sends each request once, also for several stores. */
+  readonly reads: Reads;
   readonly snapshot: Snapshot;
   readonly settings: Settings;
   /** The arguments that name all its StatefulSets, with their credentials. */

@@ -1,12 +1,11 @@
 /** Reads that only add evidence to a report. One that fails changes no verdict, and the report says what is missing. */
 import type { Finding } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
-import { ranked } from '../../api/advice/ranking.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { CommandError } from '../io/outcome.ts';
+import { Forbidden } from '../kube/api.ts';
 import { found } from './findings.ts';
-import type { Diagnosis } from './report.ts';
 
 /** Either `value`, or in `unread` the remark that takes its place. */
 export interface OptionalRead<T> {
@@ -23,8 +22,12 @@ export async function optionalRead<T>(what: string, read: Promise<T>): Promise<O
   }
 }
 
-export function withUnread(diagnosis: Diagnosis, unread: readonly Finding[]): Diagnosis {
-  return unread.length === 0 ? diagnosis : { ...diagnosis, findings: ranked([...diagnosis.findings, ...unread]) };
+/** For a read that the verdict depends on. Only the permission is optional, and any other failure is thrown. */
+export async function ifPermitted<T>(what: string, read: Promise<T>): Promise<OptionalRead<T>> {
+  await read.catch((error: unknown) => {
+    if (!(error instanceof Forbidden)) throw error;
+  });
+  return optionalRead(what, read);
 }
 
 /** Throws what is not a failure of the request. */

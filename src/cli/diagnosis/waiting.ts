@@ -1,8 +1,9 @@
 /** What waits for the disruption guard. A refused eviction leaves no trace, so a drain is recognized by its node. */
 import { someOf } from '../../api/text.ts';
 import { nodes } from '../../kube/resource.ts';
-import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
+import { at, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
+import { ifPermitted } from './unread.ts';
 import type { Subject } from './subject.ts';
 import type { Diagnosis } from './report.ts';
 
@@ -12,28 +13,28 @@ const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscale
 /** In these states the guard needs attention because it protects too little. */
 const holdsNothing: ReadonlySet<string> = new Set(['GuardLifted', 'RolloutsUnprotected', 'BudgetPending']);
 
-/** Sends no request unless the guard has a problem. Without the permission to get nodes, no drain is found. */
+/** Sends no request unless the guard has a problem. */
 export async function checkWaiting(diagnosis: Diagnosis, { session: { api } }: Subject): Promise<Diagnosis> {
   const { operation, members } = diagnosis;
   const guard = operation?.disruptionGuard;
   if (!operation || guard?.problem === undefined || holdsNothing.has(guard.state)) return diagnosis;
   const names = [...new Set(members.flatMap(({ node }) => node ?? []))];
-  const drained = (await Promise.all(names.map(async (name) => ((await isDrained(api, name)) ? name : [])))).flat();
+  const { value: flags = [], unread } = await ifPermitted(
+    'the nodes',
+    Promise.all(names.map(async (name) => isDrained(api, name))),
+  );
+  const drained = names.filter((_, index) => flags[index]);
   const held = members.flatMap(({ pod = '', isOutdated }) => (isOutdated && guard.heldPods?.includes(pod) ? pod : []));
   const waiting = [
     ...(drained.length > 0 ? [`Node ${someOf(drained)} is cordoned, so a drain may be waiting.`] : []),
     ...(held.length > 0 && guard.state !== 'RolloutWaiting' ? [`An update of ${someOf(held)} is waiting.`] : []),
   ];
-  return waiting.length > 0
-    ? { ...diagnosis, operation: { ...operation, disruptionGuard: { ...guard, waiting } } }
-    : diagnosis;
+  const disruptionGuard = waiting.length > 0 ? { ...guard, waiting } : guard;
+  return { ...diagnosis, findings: [...diagnosis.findings, ...unread], operation: { ...operation, disruptionGuard } };
 }
 
 async function isDrained(api: Api, name: string): Promise<boolean> {
-  const node = await api.find(nodes, { name }).catch((error: unknown) => {
-    if (error instanceof Forbidden) return undefined;
-    throw error;
-  });
+  const node = await api.find(nodes, { name });
   const isTainted = listAt(node, 'spec', 'taints').some((taint) => drainTaints.has(textAt(taint, 'key') ?? ''));
   return isTainted || at(node, 'spec', 'unschedulable') === true;
 }

@@ -6,6 +6,10 @@ import { at, Forbidden, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Workload } from './workloads.ts';
 
+type Located = Pick<Workload, 'type' | 'set' | 'container'> & {
+  readonly hints: Pick<Workload['hints'], 'dataDirectory'>;
+};
+
 /** Stands for a directory that only the running server knows, as in `ContainerSpec`. */
 const undecided = '$(DATA_DIRECTORY)';
 
@@ -15,7 +19,7 @@ const undecided = '$(DATA_DIRECTORY)';
  */
 export async function configuredDataDirectory(
   api: Pick<Api, 'find'>,
-  { type, set: { namespace }, container: { name: serverName }, hints }: Workload,
+  { type, set: { namespace }, container: { name: serverName }, hints }: Located,
   podSpec: k8s.PodSpec | undefined,
 ): Promise<string | undefined> {
   const { dataDirectory, directoriesIn } = servers[type];

@@ -62,9 +62,15 @@ export function isDataOnPvc(podSpec: k8s.PodSpec | undefined): boolean | undefin
   const containers = Container.allIn(podSpec);
   const found = storeTypes
     .filter((type) => containers.some(servers[type].matches))
-    .map((type) => locateData(type)(podSpec)?.every((data) => isOnPvc(data, podSpec)));
+    .map((type) => locateData(type)(podSpec))
+    .map((paths) => paths && pathOutsidePvcs(paths, podSpec) === undefined);
   if (found.includes(false)) return false;
   return found.length === 0 || found.includes(undefined) ? undefined : true;
+}
+
+/** The first of these data directories that is on no PVC. */
+export function pathOutsidePvcs(paths: readonly DataPath[], podSpec: k8s.PodSpec | undefined): string | undefined {
+  return paths.find((data) => !isOnPvc(data, podSpec))?.path;
 }
 
 /**

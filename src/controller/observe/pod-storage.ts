@@ -3,7 +3,7 @@ import { field } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { listIn, specOf } from '../cache/pod-template.ts';
-import { mountAt } from './data-location.ts';
+import { mountAt, pathOutsidePvcs } from './data-location.ts';
 import type { LocateData } from './data-location.ts';
 
 interface StorageQuery {
@@ -50,11 +50,11 @@ export async function storageOf({ pod, template, locate, withoutData, findPvc }:
   }
   // A pod that has not written anything yet has nothing to lose.
   if (pod.hasNeverRun && claims.length === 0) return { kind: 'kept' };
-  const outside = current?.find(({ claim }) => claim === undefined);
-  if (outside || claims.length === 0)
+  const outside = pathOutsidePvcs(locate(pod.spec) ?? [], pod.spec);
+  if (outside !== undefined || claims.length === 0)
     return {
       kind: 'volatile',
-      cause: outside ? `${outside.path} is not on a PVC` : 'it has no PVC',
+      cause: outside === undefined ? 'it has no PVC' : `${outside} is not on a PVC`,
       ...(hasSetting(pod.spec, withoutData) && { keepsNoData: true }),
     };
   if (current && !next) return { kind: 'volatile', cause: 'the new template does not show where it is kept' };
@@ -65,7 +65,7 @@ export async function storageOf({ pod, template, locate, withoutData, findPvc }:
   return stays ? { kind: 'kept' } : { kind: 'volatile', cause: 'the new template keeps it in another place' };
 }
 
-function hasSetting(podSpec: k8s.PodSpec | undefined, setting: Store['withoutData']): boolean {
+export function hasSetting(podSpec: k8s.PodSpec | undefined, setting: Store['withoutData']): boolean {
   const containers = listIn(field(podSpec, 'containers'));
   return setting !== undefined && containers.some((each) => specOf(each).env.get(setting.variable) === setting.value);
 }

@@ -1,4 +1,4 @@
-/** Faults that the pods' own spec shows. They cost no request. */
+/** Faults that the pods' own spec shows. */
 import { ranked } from '../../../api/advice/ranking.ts';
 import type { Diagnosis } from '../report.ts';
 import type { Subject } from '../subject.ts';
@@ -6,9 +6,9 @@ import { podIpFindings } from './pod-ips.ts';
 import { serverPods } from '../../kube/server-pods.ts';
 import { unmountedPvcFindings } from './unmounted-pvcs.ts';
 
-export function checkSetup(diagnosis: Diagnosis, { snapshot }: Subject): Diagnosis {
-  const pods = serverPods(diagnosis.store, snapshot);
-  const unmounted = unmountedPvcFindings(diagnosis.store, pods);
+export async function checkSetup(diagnosis: Diagnosis, subject: Subject): Promise<Diagnosis> {
+  const pods = serverPods(diagnosis.store, subject.snapshot);
+  const unmounted = await unmountedPvcFindings(diagnosis.store, pods, subject);
   const headline = { verdict: 'findings', text: 'The data is not on the PVCs.' } as const;
   return {
     ...diagnosis,

@@ -1,23 +1,37 @@
-/** A store that writes to its container instead of its PVC looks healthy until the pods restart. */
+/** A store that writes outside its PVC looks healthy until the pods restart. */
 import type { Finding } from '../../../api/advice/finding.ts';
 import { step } from '../../../api/advice/step.ts';
-import { sentences } from '../../../api/advice/text.ts';
-import type { StoreType } from '../../../api/stores.ts';
+import { evidence, sentences, text } from '../../../api/advice/text.ts';
+import { stores } from '../../../api/stores.ts';
+import type { Store, StoreType } from '../../../api/stores.ts';
 import { someOf } from '../../../api/text.ts';
-import { dataPathsOf, mountAt } from '../../../controller/observe/data-location.ts';
-import { at, listAt, textAt } from '../../kube/api.ts';
-import { found } from '../findings.ts';
+import { dataPathsOf, locateReported, pathOutsidePvcs } from '../../../controller/observe/data-location.ts';
+import { hasSetting } from '../../../controller/observe/pod-storage.ts';
+import { reportedDirectory } from '../../../membership/views/volumes.ts';
+import { configuredDataDirectory } from '../../discover/data-directory.ts';
+import { listAt, textAt } from '../../kube/api.ts';
 import type { ServerPod } from '../../kube/server-pods.ts';
+import { found } from '../findings.ts';
+import type { Subject } from '../subject.ts';
 
-const transient = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI'] as const;
-
-/** One for each StatefulSet. */
-export function unmountedPvcFindings(store: StoreType, pods: readonly ServerPod[]): readonly Finding[] {
-  const affected = pods.filter((each) => hasPvc(each) && keepsNothing(each) && !hasDataVolume(store, each));
-  return [...Map.groupBy(affected, ({ set }) => set.name)].map(([statefulSet, own]) => {
-    const names = own.map(({ pod }) => pod.name);
+/** One for each StatefulSet that has PVCs. A store without any has chosen that. */
+export async function unmountedPvcFindings(
+  type: StoreType,
+  pods: readonly ServerPod[],
+  subject: Subject,
+): Promise<readonly Finding[]> {
+  const { withoutData }: Store = stores[type];
+  const withPvcs = pods.filter((each) => hasPvc(each) && !hasSetting(each.pod.spec, withoutData));
+  const paths = await Promise.all(withPvcs.map(async (each) => volatilePath(type, each, subject)));
+  const affected = withPvcs.flatMap(({ set, pod }, index) => {
+    const path = paths[index];
+    return path === undefined ? [] : { statefulSet: set.name, name: pod.name, path };
+  });
+  return [...Map.groupBy(affected, ({ statefulSet }) => statefulSet)].map(([statefulSet, own]) => {
+    const names = own.map(({ name }) => name);
+    const directory = evidence('the pod', own[0]?.path ?? '');
     const message = sentences(
-      `The store's container in ${someOf(names)} mounts no PVC, so each restart empties its data.`,
+      text`The data directory ${directory} of ${someOf(names)} is not on a PVC, so a new pod may start without its data.`,
       step({ kind: 'BackUpVolume', pods: names }, { lead: "Back up the data with the store's own tools" }),
       step(
         { kind: 'EditPodTemplate', statefulSet },
@@ -32,14 +46,14 @@ function hasPvc({ set, pod }: ServerPod): boolean {
   return listAt(pod.spec, 'volumes').some((volume) => set.claims.includes(textAt(volume, 'name') ?? ''));
 }
 
-function keepsNothing({ pod, server }: ServerPod): boolean {
-  return server.mounts.every((mount) => {
-    const volume = listAt(pod.spec, 'volumes').find((each) => at(each, 'name') === at(mount, 'name'));
-    return transient.some((kind) => at(volume, kind) !== undefined);
-  });
-}
-
-/** An emptyDir at the data directory is a choice, and the PVC is then a sidecar's. */
-function hasDataVolume(store: StoreType, { server }: ServerPod): boolean {
-  return dataPathsOf(store, server)?.some((path) => mountAt(path).volume !== undefined) === true;
+/** Locates the data as `restart` does. To spare a sound store the requests, its ConfigMaps only confirm a suspicion. */
+async function volatilePath(type: StoreType, { set, pod, server }: ServerPod, { reads, inspection }: Subject) {
+  const reported = inspection && reportedDirectory(pod.uid, inspection.context.facts);
+  if (reported !== undefined)
+    return pathOutsidePvcs(locateReported(type, reported, pod.spec)(pod.spec) ?? [], pod.spec);
+  const hints = inspection?.discovered.group.find((each) => each.set.name === set.name)?.hints ?? {};
+  const outside = (directory: string | undefined) =>
+    pathOutsidePvcs(dataPathsOf(type, server, directory) ?? [], pod.spec);
+  if (outside(hints.dataDirectory) === undefined) return undefined;
+  return outside(await configuredDataDirectory(reads, { type, set, container: server, hints }, pod.spec));
 }

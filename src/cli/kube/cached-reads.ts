@@ -1,4 +1,4 @@
-import type { Api } from '../kube/api.ts';
+import type { Api } from './api.ts';
 
 export type Reads = Pick<Api, 'find' | 'list' | 'allows'>;
 
