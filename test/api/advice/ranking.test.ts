@@ -38,8 +38,8 @@ const symptom: fc.Arbitrary<Finding> = fc.record({
   steps: fc.array(group, { maxLength: 3 }).map((groups) => groups.flat()),
 });
 
-test('without evidence for a cause, the next step only reads, and there is one if any finding has one', () => {
-  fc.assert(
+test('without evidence for a cause, the next step only reads, and there is one if any finding has one', async () => {
+  await fc.assert(
     fc.property(fc.array(symptom, { maxLength: 5 }), (findings) => {
       const risks = nextStep(findings)?.steps.map(({ risk }) => risk) ?? [];
       const canRead = findings.some(({ steps }) => steps.some(({ risk }) => risk === 'Reads'));
@@ -49,7 +49,7 @@ test('without evidence for a cause, the next step only reads, and there is one i
   );
 });
 
-test('with evidence, the change is the next step, whatever symptoms rank below it', () => {
+test('with evidence, the change is the next step, whatever symptoms rank below it', async () => {
   const evident = (cause: string): Finding => ({
     source: 'Container',
     cause,
@@ -58,7 +58,7 @@ test('with evidence, the change is the next step, whatever symptoms rank below i
     steps: [replace],
   });
   const causes = fc.constantFrom('MemberRemoved', 'VolumeEmpty', 'VolumeUnreachable');
-  fc.assert(
+  await fc.assert(
     fc.property(causes, fc.array(symptom, { maxLength: 5 }), (cause, findings) => {
       expect(nextStep([evident(cause), ...findings])?.steps).toEqual([replace]);
     }),

@@ -88,10 +88,10 @@ test.each([
   'member 623036668ecd7a70 has already been bootstrapped',
 ])('keeps %s', (line) => expect(fitToShow(line, [], 200)).toBe(line));
 
-test('a known secret is masked wherever it stands, before the line is cut', () => {
+test('a known secret is masked wherever it stands, before the line is cut', async () => {
   const secret = fc.stringMatching(/^[A-Z]{8,20}$/);
   const filler = fc.stringMatching(/^[a-z :="]{0,300}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(filler, secret, filler, (before, value, after) => {
       expect(fitToShow(before + value + after, [value], 120)).not.toMatch(/[A-Z]/);
     }),
@@ -99,13 +99,13 @@ test('a known secret is masked wherever it stands, before the line is cut', () =
   );
 });
 
-test('any log gives at most three printable lines of the given length', () => {
+test('any log gives at most three printable lines of the given length', async () => {
   const line = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.json(),
     fc.string().map((words) => `[ERR] ${words}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line), (lines) => {
       const shown = (excerpt(1, ...lines)?.lines ?? []).map((words) => fitToShow(words, [], 30));
       expect(shown.length).toBeLessThanOrEqual(3);
