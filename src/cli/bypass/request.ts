@@ -8,7 +8,7 @@ import { statefulSets } from '../../kube/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { readCluster, readSet, reportOn } from './rollouts.ts';
 
 /** Milliseconds. */

@@ -13,8 +13,8 @@ import { storeArgumentsOf } from '../io/repeated-flags.ts';
 import { reaching, viaRaftCluster } from '../io/steps.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods } from '../kube/snapshot.ts';
-import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 
 /** A held StatefulSet with outdated pods. */
 export interface Rollout {

@@ -4,7 +4,7 @@ import { ValueReader } from '../discover/values.ts';
 import { CommandError } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { failed, passed, unlessForbidden } from './result.ts';
 import type { CheckResult } from './result.ts';
 

@@ -1,7 +1,7 @@
 import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
 import type { Api } from '../kube/api.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import type { DeletionGuard } from '../diagnosis/report.ts';
 import { cachedReads } from '../kube/cached-reads.ts';
 import { checkDeletionGuards } from './guards.ts';

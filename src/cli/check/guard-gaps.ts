@@ -19,7 +19,7 @@ import {
 import { quoteCondition } from '../io/conditions.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { at, Forbidden, listAt } from '../kube/api.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { needsAttention, remedyFor } from '../diagnosis/operation.ts';
 import { conditionOf } from '../diagnosis/report.ts';
 import type { Reads } from '../kube/cached-reads.ts';

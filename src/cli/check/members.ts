@@ -7,7 +7,7 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import { podName } from '../../membership/model/observation.ts';
 import type { Api } from '../kube/api.ts';
 import { listPods } from '../kube/snapshot.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { found, merged, noteOf } from '../diagnosis/findings.ts';
 import { describePodFailure, podFailure } from '../diagnosis/pod-failure.ts';
 import { conditionOf } from '../diagnosis/report.ts';

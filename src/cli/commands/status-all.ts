@@ -11,7 +11,7 @@ import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { dataOf } from '../report/data.ts';
 import { cachedReads } from '../kube/cached-reads.ts';
 import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
-import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
+import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../diagnosis/report.ts';
 

@@ -12,7 +12,7 @@ import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { dataOf } from '../report/data.ts';
 import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
-import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
+import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { reportText } from '../report/text.ts';
 import { previewOf } from '../diagnosis/preview.ts';

@@ -3,15 +3,11 @@ import { isKnownSource, ranked } from '../../api/advice/ranking.ts';
 import { step } from '../../api/advice/step.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
-import { isGuardLifted } from '../../api/annotations.ts';
-import { decodeRaftCluster } from '../../api/decode.ts';
-import type { RaftClusterSpec, RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { SelfReport } from '../../api/status-members.ts';
-import type { KubeObject } from '../../kube/kube-object.ts';
 import { podName } from '../../membership/model/observation.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
-import { CommandError } from '../io/outcome.ts';
 import { storeArgumentsOf, storeWords } from '../io/repeated-flags.ts';
 import { viaRaftCluster } from '../io/steps.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
@@ -28,17 +24,10 @@ import type { PodFailure } from './pod-failure.ts';
 import { streamFindings } from './replicas.ts';
 import { conditionOf } from './report.ts';
 import type { Diagnosis } from './report.ts';
+import type { StoredCluster } from './stored-cluster.ts';
 import { findAmong, memberFinding, quoted, storedFindings } from './stored-findings.ts';
 import { unsealFindings } from './vault-setup.ts';
 import { conclude, faultsIn, toleranceGain } from './headlines.ts';
-
-export interface StoredCluster {
-  readonly name: string;
-  readonly generation: number;
-  readonly spec: RaftClusterSpec;
-  readonly status: RaftClusterStatus;
-  readonly isGuardLifted?: boolean;
-}
 
 const shownRemovals = 5;
 const sealed: SelfReport = 'Sealed';
@@ -199,17 +188,4 @@ function staleness({ name, generation, spec, status }: StoredCluster, namespace:
   }
   const resume = step({ kind: 'Resume', namespace, raftCluster: name }, { lead: 'To resume, run' });
   return spec.suspend ? stale('Suspended', 'Suspended: the operator does not poll the store.', resume) : undefined;
-}
-
-/** Throws `CommandError` for a RaftCluster that this version cannot read. */
-export function readRaftCluster(object: KubeObject): StoredCluster {
-  const { metadata, spec, status } = decodeRaftCluster(object);
-  const unreadable = (cause: string) =>
-    new CommandError(
-      `Cannot read RaftCluster ${metadata.name}: ${cause}. If the operator is newer, upgrade this plugin.`,
-    );
-  if ('invalid' in spec) throw unreadable(spec.invalid);
-  if ('invalid' in status) throw unreadable(status.invalid);
-  const { name, generation, annotations } = metadata;
-  return { name, generation, spec, status, isGuardLifted: isGuardLifted(annotations) };
 }

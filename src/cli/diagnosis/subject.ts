@@ -6,7 +6,7 @@ import type { StoreArguments } from '../io/repeated-flags.ts';
 import type { Reads } from '../kube/cached-reads.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import type { StoredCluster } from './from-raft-cluster.ts';
+import type { StoredCluster } from './stored-cluster.ts';
 
 /** What a diagnosis starts from. */
 export type Source = QueriedStore | { readonly cluster: StoredCluster; readonly snapshot: Snapshot };

@@ -15,8 +15,8 @@ import { Refusal } from '../io/outcome.ts';
 import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
-import { readRaftCluster } from '../diagnosis/from-raft-cluster.ts';
-import type { StoredCluster } from '../diagnosis/from-raft-cluster.ts';
+import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
+import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { conditionOf } from '../diagnosis/report.ts';
 
 export interface Operator extends OperatorFacts {

@@ -7,7 +7,7 @@ import { podOfMember } from '../../../membership/model/identity.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import { votingSets } from '../../../membership/plan/disruption/budget/guard-context.ts';
 import { quorumOf } from '../../../membership/views/quorum.ts';
-import type { StoredCluster } from '../../diagnosis/from-raft-cluster.ts';
+import type { StoredCluster } from '../../diagnosis/stored-cluster.ts';
 import type { Request } from '../request.ts';
 
 export type RemovalEvidence =

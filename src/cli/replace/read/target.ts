@@ -5,7 +5,7 @@ import type { SecretFlag, StoreFlags, Targets } from '../../io/arguments.ts';
 import { CommandError } from '../../io/outcome.ts';
 import { storeArgumentsOf, storeWords } from '../../io/repeated-flags.ts';
 import type { Session } from '../../kube/session.ts';
-import { readRaftCluster } from '../../diagnosis/from-raft-cluster.ts';
+import { readRaftCluster } from '../../diagnosis/stored-cluster.ts';
 
 /** Queries the pods also for a RaftCluster, because a stored status can be old. */
 export async function inspectTarget(
