@@ -11,8 +11,10 @@ import { quorumOf } from '../../../views/quorum.ts';
 import { buildRaftState } from '../../../views/raft-state.ts';
 import type { RaftState } from '../../../views/raft-state.ts';
 import { silenceOf } from '../../../views/replicas.ts';
-import { isDown, isReady, isStopped, knownSets, runningPod } from '../budget/guard-context.ts';
+import { isDown, isReady, isStopped, knownSets, runningPod, runningPods } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
+import { isOutdated } from '../budget/outdated-pods.ts';
+import type { RolloutStep } from '../budget/outdated-pods.ts';
 
 /** What differs between a guarded rollout and a restart. */
 interface Scope {
@@ -38,29 +40,48 @@ type Untimed = Omit<RolloutContext, 'failingSince'>;
 /** How badly a pod fails. Each level includes those below it. `impaired` is live, but not Ready or behind in its replicas. */
 export const severity = { healthy: 0, impaired: 1, notLive: 2, stopped: 3 } as const;
 
+/** Longer than an election, and than a restarted pod takes to catch up or restore quorum. Milliseconds. */
+export const minFailureDuration = 30_000;
+
 export function withHealth(guarded: GuardContext, scope: Scope): RolloutContext {
   const { facts, raft, memory, now } = guarded.context;
   const verifiedCluster = guarded.desiredBudget === undefined ? quorumBesideOthers(guarded) : raft;
   const untimed = { ...guarded, ...scope, verifiedCluster };
   const timers = knownSets(guarded.context)
-    .flatMap(desiredPodsOf)
-    .flatMap((name) => {
+    .flatMap((set) => desiredPodsOf(set).map((name) => ({ set, name })))
+    .flatMap(({ set, name }) => {
       const pod = runningPod(name, facts);
       const stopped = severityOf(name, untimed) === severity.stopped ? [stoppedKey(name)] : [];
-      return pod ? [...stopped, ...runningTimers(pod, untimed), ...neverLiveTimer(pod, untimed)] : stopped;
+      return pod ? [...stopped, ...runningTimers({ set, pod }, untimed), ...neverLiveTimer(pod, untimed)] : stopped;
     })
     .map((key) => [key, memory.failingSince?.get(key) ?? now.monotonic] as const);
   return { ...untimed, failingSince: new Map(timers) };
 }
 
-function runningTimers(pod: PodFacts, untimed: Untimed): readonly string[] {
+function runningTimers({ set, pod }: RolloutStep, untimed: Untimed): readonly string[] {
   const level = severityOf(pod.name, untimed);
   const levels = Array.from({ length: level }, (_, index) => timerKey(pod, index + 1));
   const besideQuorum = timerKey(pod, 'besideQuorum');
   if (untimed.verifiedCluster) return level >= severity.notLive ? [...levels, besideQuorum] : levels;
-  const remembered = untimed.context.memory.failingSince?.has(besideQuorum) === true ? [besideQuorum] : [];
+  const hasFailed = untimed.context.memory.failingSince?.has(besideQuorum) === true;
+  const remembered = hasFailed ? [besideQuorum] : [];
+  if (level === severity.stopped) return [...levels, ...remembered];
   // Without a quorum no pod is live, which is no evidence against any of them.
-  return level === severity.stopped ? [...levels, ...remembered] : remembered;
+  return hasFailed && keepsFailing({ set, pod }, untimed)
+    ? [timerKey(pod, severity.notLive), besideQuorum]
+    : remembered;
+}
+
+/**
+ * Whether time without a quorum counts against a running, outdated pod that failed beside one. Some servers are silent only until they find
+ * a quorum, so the pod must have failed for long enough already, or be due for a template on which another pod responds.
+ */
+function keepsFailing({ set, pod }: RolloutStep, { context: { facts, memory, now } }: Untimed): boolean {
+  const since = (level: number) => memory.failingSince?.get(timerKey(pod, level));
+  // A container that has just started gets its own time.
+  if (!isOutdated(pod, set) || !isDown(pod, facts) || since(severity.stopped) !== undefined) return false;
+  if (now.monotonic >= (since(severity.notLive) ?? Infinity) + minFailureDuration) return true;
+  return runningPods(set, facts).some((other) => !isOutdated(other, set) && !isDown(other, facts));
 }
 
 /** Starts when a pod follows a missing or stopped one. Ends when the pod is live, or may be without the guard's knowledge. */

@@ -18,6 +18,7 @@ import {
   isBroken,
   isInSecondCluster,
   isOutsideQuorum,
+  minFailureDuration,
   severity,
   severityOf,
   symptomOf,
@@ -167,16 +168,13 @@ export function replicasRemain({ pod }: RolloutStep, rolling: RolloutContext): H
   return { kind: isBroken(pod, rolling) ? 'wait' : 'budget', message };
 }
 
-/** Longer than an election, and than a restarted pod takes to catch up or restore quorum. Milliseconds. */
-const minDuration = 30_000;
-
 /** A failure that would pass must not become one that lasts. */
 function failureLasts({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
   // That pod is restarted whether or not it recovers, and the quorum does not depend on it.
   if (rolling.isOnePod && isOutsideQuorum(pod, rolling)) return undefined;
-  const until = (failingSinceOf(pod, rolling) ?? -Infinity) + minDuration;
+  const until = (failingSinceOf(pod, rolling) ?? -Infinity) + minFailureDuration;
   if (rolling.context.now.monotonic >= until) return undefined;
-  const message = `Pod ${pod.name} ${symptomOf(pod.name, rolling)}, and may be replaced if that lasts ${minDuration / 1000}s.`;
+  const message = `Pod ${pod.name} ${symptomOf(pod.name, rolling)}, and may be replaced if that lasts ${minFailureDuration / 1000}s.`;
   return { kind: 'recentFailure', message, until };
 }
 
