@@ -19,6 +19,7 @@ import { withDefaultStep } from './default-steps.ts';
 import { explain } from './advice/explain.ts';
 import { diagnoseGuard } from './guard/guard.ts';
 import { describeOverdue } from './guard/rollout.ts';
+import { withStuckPodAdvice } from './guard/stuck-pod.ts';
 import { memberMessage } from './member-message.ts';
 
 /** What a reconcile has to tell its users, before any of it is rendered. */
@@ -41,9 +42,12 @@ export function diagnose(planned: Omit<Results, 'guard'> & { readonly guard: Gua
   );
   const members = results.assessments.map((member) => ({
     ...member,
-    message: explain(memberMessage(member, results), results),
+    message: withStuckPodAdvice(explain(memberMessage(member, results), results), member.target.pod, context),
   }));
-  const absentees = results.absentees.map((pod) => ({ ...pod, message: explain(pod.message, results) }));
+  const absentees = results.absentees.map((each) => ({
+    ...each,
+    message: withStuckPodAdvice(explain(each.message, results), each.pod, context),
+  }));
   const found = [
     ...ofConditions(conditions, results),
     ...ofPods(absentees, results),

@@ -68,6 +68,11 @@ export const memberCauses = {
     meaning: 'The store is configured as a cluster, but has too few pods to elect a leader.',
     remedy: 'Scale the StatefulSet up, or disable clustering.',
   },
+  PodBlocksRollout: {
+    meaning: 'A pod fails on an old template. With OrderedReady, Kubernetes does not update it until it is Ready.',
+    remedy:
+      'If the current template is the fix, restart that pod (docs/guides/restart.md#a-pod-that-blocks-a-rollout).',
+  },
   ReplacementUnfinished: {
     meaning: 'A run of kubectl raft replace has started and has not finished.',
     remedy: 'If it no longer runs, continue it or abort it (docs/guides/replace-member.md).',

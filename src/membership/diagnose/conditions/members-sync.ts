@@ -9,6 +9,7 @@ import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { isHibernating } from '../../views/hibernation.ts';
 import { explain } from '../advice/explain.ts';
 import type { Draft } from '../advice/explain.ts';
+import { withStuckPodAdvice } from '../guard/stuck-pod.ts';
 import type { Reported, Results } from './results.ts';
 import { rejoining } from './progress.ts';
 
@@ -39,9 +40,11 @@ export function membershipFault(results: Results): Reported | undefined {
       message: text`Dead members not yet removed: ${namesOf(dead)}. ${nextStep(dead)}`,
     };
   }
-  const strays = absentees.filter(({ isMissing }) => isMissing);
+  const strays = absentees
+    .filter(({ isMissing }) => isMissing)
+    .map(({ pod, message }) => ({ pod, message: withStuckPodAdvice(explain(message, results), pod, context) }));
   // Pods about which the same would be said share one sentence.
-  const causes = [...Map.groupBy(strays, ({ message }) => render(explain(message, results))).values()].map(
+  const causes = [...Map.groupBy(strays, ({ message }) => render(message)).values()].map(
     (alike) =>
       text`${alike.map(({ pod }) => pod).join(', ')}: ${sentences(...alike.slice(0, 1).map(({ message }) => message))}`,
   );

@@ -26,6 +26,7 @@ import { describeFailure, failingSinceOf } from '../../plan/disruption/rollout/p
 import type { RolloutContext } from '../../plan/disruption/rollout/pod-health.ts';
 import { heldSets } from '../../plan/disruption/rollout/rollout.ts';
 import type { RolloutPlan } from '../../plan/disruption/rollout/rollout.ts';
+import { stuckPods } from '../../plan/disruption/rollout/stuck-pods.ts';
 import type { Draft } from '../advice/explain.ts';
 import { judgedStep } from '../pods/stop-verdict.ts';
 
@@ -95,7 +96,9 @@ function adviseRepair({ failingPod }: Hold, rolling: RolloutContext): Draft | un
 function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): Draft | Step | undefined {
   if (!outdated.some(({ set }) => wouldContinue(set, rolling))) return undefined;
   if (outageRiskOf(outdated, rolling) !== undefined) return undefined;
-  const { facts, settings } = rolling.context;
+  const { facts, settings, state } = rolling.context;
+  // That pod has its own step, which shows whether the template works before a voter gets it.
+  if (state.leader && stuckPods(rolling.context).length > 0) return undefined;
   const bypass = stepOf(
     { kind: 'BypassGuard', namespace: settings.namespace, raftCluster: facts.cluster.name },
     { lead: `To hand this rollout to Kubernetes, which may ${risksData ? 'lose data' : 'break quorum'}, run` },

@@ -30,7 +30,7 @@ function hasNewTemplate(name: string, set: SetFacts, { facts }: Context): boolea
   return outdatedPods(set, facts).length > 0 && (!pod || !isOutdated(pod, set));
 }
 
-function failsAtStart(name: string, { facts, now }: Context): boolean {
+export function failsAtStart(name: string, { facts, now }: Context): boolean {
   const pod = runningPod(name, facts);
   if (!pod || pod.problem === nodeLost) return false;
   const { problem, startingSince = Infinity } = pod;

@@ -12,6 +12,7 @@ import type { Hold } from '../rollout/hold.ts';
 import { isOutsideQuorum } from '../rollout/pod-health.ts';
 import type { RolloutContext } from '../rollout/pod-health.ts';
 import { stopRule } from '../rollout/stop-rule.ts';
+import { blockerOf } from '../rollout/stuck-pods.ts';
 import type { Restart } from './request.ts';
 
 /** Why waiting cannot help, so that a restart does not begin what it cannot finish. */
@@ -36,8 +37,10 @@ function otherRollout(
 ): Explanation | undefined {
   const set = setInRollout(rolling);
   if (!set || isRepair === true) return undefined;
-  // A rollout waits for a pod that hangs on the current template, and never replaces it.
-  const isAwaited = (step: RolloutStep) => !isOutdated(step.pod, step.set) && isOutsideQuorum(step.pod, rolling);
+  // A rollout waits for a pod that hangs on the current template or is stuck on an old one, and never replaces it.
+  const isStuck = (step: RolloutStep) => blockerOf(step.set, rolling.context)?.pod.uid === step.pod.uid;
+  const isAwaited = (step: RolloutStep) =>
+    (!isOutdated(step.pod, step.set) || isStuck(step)) && isOutsideQuorum(step.pod, rolling);
   if (rolling.isOnePod && steps.every(isAwaited)) return undefined;
   return text`StatefulSet ${set.name} is in a rollout. ${symptom({ kind: 'RolloutInProgress', statefulSet: set.name })}`;
 }

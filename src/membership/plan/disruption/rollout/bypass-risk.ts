@@ -6,7 +6,7 @@ import { firstFailure } from '../../../model/check.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
 import type { PodFacts, SetFacts } from '../../../model/observation.ts';
 import { lastKnownVoters } from '../../../views/leaderless-voters.ts';
-import { isReady, runningPods, votingSets } from '../budget/guard-context.ts';
+import { isReady, knownSets, runningPods, votingSets } from '../budget/guard-context.ts';
 import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { lacksPvc } from './controller-checks.ts';
@@ -73,9 +73,17 @@ export function outageRiskOf(steps: readonly RolloutStep[], rolling: RolloutCont
  * share. The controller ignores the other StatefulSets, and up to Kubernetes 1.36 also the pods below the next one.
  */
 export function failedNewPod(rolling: RolloutContext): string | undefined {
-  return votingSets(rolling)
-    .flatMap((set) => runningPods(set, rolling.context.facts).filter((pod) => !isOutdated(pod, set)))
-    .find((pod) => hasFailedToStart(pod, rolling))?.name;
+  const { facts } = rolling.context;
+  const updatedIn = (set: SetFacts) => runningPods(set, facts).filter((pod) => !isOutdated(pod, set));
+  const failed = votingSets(rolling)
+    .flatMap(updatedIn)
+    .find((pod) => hasFailedToStart(pod, rolling));
+  // Other pods may never be live, and may have failed long before. They count only if they stop a rollout of their own.
+  const stopped = knownSets(rolling.context)
+    .filter((set) => outdatedPods(set, facts).length > 0)
+    .flatMap(updatedIn)
+    .find(({ name }) => severityOf(name, rolling) === severity.stopped);
+  return (failed ?? stopped)?.name;
 }
 
 function hasFailedToStart(pod: PodFacts, rolling: RolloutContext): boolean {
