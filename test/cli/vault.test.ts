@@ -98,6 +98,26 @@ test.each([
   expect(written.out.includes('vault operator init')).toBe(isAdvised);
 });
 
+const leaderless: Responder = (path) => (path.startsWith('/v1/sys/health') ? [474, healthy] : node(200)(path));
+
+test('a majority without data has lost quorum, and the only copy is named', async () => {
+  const { session, written } = await fakeCluster({ containers, pods: [node(501), leaderless, node(501)] });
+  expect(await status(session, target, {})).toBe('findings');
+  expect(written.out).toMatch(
+    /^demo\/db: Quorum is lost\.[^]*Only db-1 may still have the data\.[^]*recover from db-1 /,
+  );
+  expect(written.out).not.toMatch(/operator (init|raft join)/);
+});
+
+test.each([
+  ['the first pod of a new store is sealed', [node(503), node(501), node(501)]],
+  ['most pods have data', [leaderless, leaderless, node(501)]],
+])('no recovery is advised if %s', async (_, pods) => {
+  const { session, written } = await fakeCluster({ containers, pods });
+  await status(session, target, {});
+  expect(written.out).not.toMatch(/Quorum is lost|recover from/);
+});
+
 test('a sealed voter is a finding', async () => {
   const { session, written } = await fakeCluster({ containers, objects, pods: [active(2), node(503)] });
   expect(await status(session, target, withToken)).toBe('findings');

@@ -116,6 +116,8 @@ export interface HeldReplicas {
   readonly isCurrent: boolean;
   /** What the node reports to be wrong. Absent if it is current, and also if its health check timed out. */
   readonly problem?: ReplicaProblem;
+  /** A replica has stopped because it could not write. Only a restart resumes it. */
+  readonly hasWriteError?: true;
   /** When its process started. Compare it only for equality. */
   readonly startedAt?: string | undefined;
   /** Its version can evacuate a member. */
@@ -245,8 +247,8 @@ export type ReadFailure =
 
 export type ReadResult =
   | ({ readonly kind: 'view'; readonly view: View } & Delay)
-  /** The node responds that it is not part of any cluster. With `usesRaft`, it is not configured to be. */
-  | (Observed & { readonly kind: 'notClustered'; readonly usesRaft?: false })
+  /** The node responds that it is not part of any cluster. With `usesRaft`, it is not configured to be. With `isEmpty`, it has no data. */
+  | (Observed & { readonly kind: 'notClustered'; readonly usesRaft?: false; readonly isEmpty?: true })
   | (Observed & {
       readonly kind: 'failed';
       readonly failure: ReadFailure;

@@ -1,10 +1,11 @@
 import type { ReadFailure } from '../model/evidence.ts';
-import { knownMembers, podOfMember } from '../model/identity.ts';
+import { knownMembers, nameOf, podOfMember } from '../model/identity.ts';
 import type { Facts, PodFacts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { isSilent, whyNotRunning } from './not-running.ts';
 import type { NotRunning } from './not-running.ts';
 import { quorumOf } from './quorum.ts';
+import { reportsNoData } from './presumed-voters.ts';
 import type { RaftState } from './raft-state.ts';
 
 /** What is known of each voter, by ID, while there is no leader. No action rests on this alone. */
@@ -16,6 +17,8 @@ export interface LeaderlessVoters extends Pick<RaftState, 'configuration' | 'vot
   readonly silent: ReadonlyMap<string, PodFacts>;
   readonly sealed: readonly string[];
   readonly removed: readonly string[];
+  /** Their pods report that they have no data. */
+  readonly empty: readonly string[];
   readonly responding: readonly string[];
   /** Responding voters that report that they have no leader. */
   readonly withoutLeader: readonly string[];
@@ -34,6 +37,7 @@ export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftSta
       return voters.includes(id) && result?.kind === 'failed' && result.failure === failure ? id : [];
     });
   const [sealed, removed, cutOff] = [reporting('sealed'), reporting('removed'), reporting('leaderless')];
+  const empty = voters.filter((id) => reportsNoData(podOfMember(nameOf(id, configuration), settings), raft));
   const views = raft.views.map(({ view }) => view).filter(({ memberId }) => voters.includes(memberId));
   const responding = [...views.map(({ memberId }) => memberId), ...cutOff];
   const noLeader = isShown ? views.filter(({ leaderId }) => leaderId === null).map(({ memberId }) => memberId) : [];
@@ -53,9 +57,9 @@ export function leaderlessVoters(facts: Facts, settings: Settings, raft: RaftSta
   const missing =
     isShown || cutOff.length > 0
       ? voters.filter((id) => !responding.includes(id))
-      : [...absentVoters, ...notRunning.keys(), ...sealed, ...removed];
+      : [...absentVoters, ...notRunning.keys(), ...sealed, ...removed, ...empty];
   const known = { configuration, voters, quorum, absentVoters, isShown };
-  return { ...known, notRunning, silent, sealed, removed, responding, withoutLeader, missing };
+  return { ...known, notRunning, silent, sealed, removed, empty, responding, withoutLeader, missing };
 }
 
 /**

@@ -14,7 +14,7 @@ import type { LeaderlessVoters } from './leaderless-voters.ts';
 import { describeNotRunning, stuckPods } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
-import { presumedVoters } from './presumed-voters.ts';
+import { emptyMajority, presumedVoters } from './presumed-voters.ts';
 import { asSentence, listed, quotation, withFact } from './quotation.ts';
 import type { RaftState } from './raft-state.ts';
 import { tooFewPods } from './too-few-pods.ts';
@@ -39,17 +39,18 @@ export type Diagnosis = Problem & { readonly quorumHealthy: 'False' | 'Unknown' 
  */
 export function leaderless(facts: Facts, settings: Settings, raft: RaftState): Diagnosis {
   const present = leaderlessVoters(facts, settings, raft);
-  const { voters, quorum, absentVoters, notRunning, silent, sealed, removed, withoutLeader, isShown } = present;
+  const { voters, quorum, absentVoters, notRunning, silent, sealed, removed, empty, withoutLeader, isShown } = present;
   const unknown = { ...whyUnknown(facts, settings, raft), quorumHealthy: 'Unknown' } as const;
   const tooFew = voters.length === 0 ? tooFewPods(facts, settings, raft) : undefined;
   if (tooFew !== undefined) return { ...problem('NoLeader', tooFew), quorumHealthy: 'False' };
-  if (voters.length === 0)
-    return (unknown.reason === 'AdminUnreachable' && presumedLoss({ facts, settings, raft })) || unknown;
+  if (voters.length === 0) return presumedProblem(unknown.reason, { facts, settings, raft }) ?? unknown;
   // The last known voters may be outdated, so a more specific cause comes first. Credentials do not stop pods.
   const isCredentials = unknown.reason === 'AdminUnauthorized' || unknown.reason === 'AdminForbidden';
-  if (!isShown && unknown.reason !== 'AdminUnreachable' && !(isCredentials && notRunning.size > 0)) return unknown;
+  const isEmptied = unknown.reason === 'NotClustered' && empty.length > 0;
+  const isOutage = unknown.reason === 'AdminUnreachable' || isEmptied || (isCredentials && notRunning.size > 0);
+  if (!isShown && !isOutage) return unknown;
   const outside = new Set(outsideVoters(facts, settings, raft).map(({ id }) => id));
-  const lost = [...absentVoters.difference(outside), ...sealed, ...removed, ...withoutLeader];
+  const lost = [...absentVoters.difference(outside), ...sealed, ...removed, ...empty, ...withoutLeader];
   const leavesNoQuorum = (more: readonly string[]) => voters.length - new Set([...lost, ...more]).size < quorum;
   const isOfStoppedPods = !leavesNoQuorum([]);
   const stopped = [...notRunning.keys()];
@@ -86,14 +87,22 @@ function probableLoss(present: LeaderlessVoters): Problem {
 }
 
 /** ` Not running: a (Unschedulable). Missing: b. Sealed: c.`, without the empty groups. */
-function describeMissing({ configuration, missing, notRunning, sealed, removed }: LeaderlessVoters): Explanation {
+function describeMissing({
+  configuration,
+  missing,
+  notRunning,
+  sealed,
+  removed,
+  empty,
+}: LeaderlessVoters): Explanation {
   const stuck = new Map([...notRunning].filter(([, { isStuck }]) => isStuck));
-  const explained = new Set([...stuck.keys(), ...sealed, ...removed]);
+  const explained = new Set([...stuck.keys(), ...sealed, ...removed, ...empty]);
   const labels = (ids: readonly string[]) => ids.map((id) => labelIn(configuration, id));
   const groups = describeGroups({
     Missing: labels(missing.filter((id) => !explained.has(id))),
     Sealed: labels(sealed),
     'Marked as removed': labels(removed),
+    'Without data': labels(empty),
   });
   return text`${describeNotRunning([...stuck.values()])}${groups}`;
 }
@@ -106,6 +115,16 @@ function describeGroups(groups: Readonly<Record<string, readonly string[]>>): st
 }
 
 /** The verdict without known voters, as for a new RaftCluster or in the plugin. */
+function presumedProblem(reason: Reason, evidence: PodEvidence): Diagnosis | undefined {
+  if (reason === 'AdminUnreachable') return presumedLoss(evidence);
+  const majority = emptyMajority(evidence);
+  if (!majority) return undefined;
+  const { empty, others } = majority;
+  const counts = `at most ${others.length} of ${others.length + empty.length} pods can vote`;
+  const message = `There is no quorum: ${counts}.${describeGroups({ 'Without data': empty })}`;
+  return { ...problem('QuorumLost', message), quorumHealthy: 'False' };
+}
+
 function presumedLoss(evidence: PodEvidence): Diagnosis | undefined {
   const { count, notRunning, uncreated, sealed, lacksQuorum } = presumedVoters(evidence);
   if (!lacksQuorum) return undefined;

@@ -37,6 +37,25 @@ export function presumedVoters(evidence: PodEvidence): PresumedVoters {
   return { count: pods.length, notRunning, uncreated, sealed, leaderless, lacksQuorum };
 }
 
+export function reportsNoData(pod: string | undefined, { newest }: PodEvidence['raft']): boolean {
+  const result = newest.get(String(pod))?.result;
+  return result?.kind === 'notClustered' && result.isEmpty === true;
+}
+
+/**
+ * Undefined unless most desired pods have no data, and another waits for a leader. A new store looks different: its only voter
+ * is sealed, or elects itself.
+ */
+export function emptyMajority(
+  evidence: PodEvidence,
+): { empty: readonly string[]; others: readonly string[] } | undefined {
+  const pods = desiredPods(evidence);
+  const empty = pods.filter((pod) => reportsNoData(pod, evidence.raft));
+  const others = pods.filter((pod) => !empty.includes(pod));
+  const isWaiting = presumedVoters(evidence).leaderless.length > 0;
+  return isWaiting && others.length < quorumOf(pods.length) ? { empty, others } : undefined;
+}
+
 /** A pod that must be Ready before its StatefulSet creates the next one. */
 export interface Blocker {
   readonly set: string;

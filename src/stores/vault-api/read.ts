@@ -40,7 +40,7 @@ export function classifyReadFailure(response: HttpResponse, node: AdminNode, sto
         return { ...failed('unreachable', message, { kind: 'AuditMayFail' }), failsClients: true };
       return failed(isApiError ? 'unreachable' : 'invalid', message);
     case 501:
-      return { kind: 'notClustered', message: `${store} is not initialized` };
+      return { kind: 'notClustered', message: `${store} is not initialized`, isEmpty: true };
     case 502:
     case 504:
       return failed('unreachable', message);

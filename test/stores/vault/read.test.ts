@@ -256,7 +256,11 @@ describe.each(versions)('Vault %s', (version, recorded) => {
 
   test('an empty node is not clustered', async () => {
     const script = { [paths.health]: recorded.of('removed-returns-empty, withoutRetryJoin/health') };
-    expect(await driver.read(nodeOf(script))).toEqual({ kind: 'notClustered', message: 'Vault is not initialized' });
+    expect(await driver.read(nodeOf(script))).toEqual({
+      kind: 'notClustered',
+      message: 'Vault is not initialized',
+      isEmpty: true,
+    });
   });
 
   test.each([

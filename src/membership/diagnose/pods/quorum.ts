@@ -12,7 +12,7 @@ import { leaderlessVoters } from '../../views/leaderless-voters.ts';
 import type { LeaderlessVoters } from '../../views/leaderless-voters.ts';
 import { desiredPods, stuckPods } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
-import { presumedVoters, startBlocker } from '../../views/presumed-voters.ts';
+import { emptyMajority, presumedVoters, startBlocker } from '../../views/presumed-voters.ts';
 import type { Blocker } from '../../views/presumed-voters.ts';
 import type { RaftState } from '../../views/raft-state.ts';
 import { notRunningAdvice, sidecarAdvice } from './not-running.ts';
@@ -109,7 +109,19 @@ function startAdvice(pod: NotRunning, evidence: PodEvidence): Message {
 }
 
 function presumedLossAdvice(evidence: PodEvidence): Message {
-  return sentences(presumedVoters(evidence).sealed.length > 0 && unsealStep(evidence.settings), podAdvice(evidence));
+  const { settings } = evidence;
+  const others = emptyMajority(evidence)?.others;
+  if (!others)
+    return sentences(presumedVoters(evidence).sealed.length > 0 && unsealStep(settings), podAdvice(evidence));
+  const state = `Only ${someOf(others)} may still have the data. Do not delete or restart a pod, or initialize an empty one.`;
+  const recovery = step(
+    { kind: 'RecoverData', namespace: settings.namespace },
+    {
+      condition: 'If the empty pods were voters, and you cannot reattach their old volumes',
+      lead: `recover from ${someOf(others)} (${runbook})`,
+    },
+  );
+  return text`${diagnosed('VolumesLost')}${state} ${recovery}`;
 }
 
 function unsealStep({ namespace }: Settings): Step {
@@ -136,7 +148,10 @@ export function dataLossAdvice(facts: Facts, settings: Settings, raft: RaftState
 function dataLoss(voters: readonly Voter[], quorum: number, { namespace }: Settings): Message | undefined {
   const left = voters.filter(({ data }) => data !== 'lost');
   if (left.length >= quorum) return undefined;
-  const cause = `the PVCs of ${labels(voters.filter(({ data }) => data === 'lost'))} were deleted or replaced`;
+  const lost = voters.filter(({ data }) => data === 'lost');
+  const cause = lost.some(({ isEmpty }) => isEmpty)
+    ? `the volumes of ${labels(lost)} were emptied or replaced`
+    : `the PVCs of ${labels(lost)} were deleted or replaced`;
   const some = left.some(({ data }) => data === 'kept') ? 'Only' : 'At most';
   const [state, remedy] =
     left.length === 0
@@ -176,7 +191,9 @@ function restore(
   when: Opening,
   { namespace }: Settings,
 ): Message {
-  const wording = (lead: string) => opening(when, 'purpose' in when ? `so ${lead}` : lead);
+  // A condition refers to the check before it, so a screen shows both or neither.
+  const wording = (lead: string) =>
+    'purpose' in when ? opening(when, `so ${lead}`) : ({ ...opening(when, lead), isSequel: true } as const);
   const missing = usable.filter(({ isMissing }) => isMissing);
   const restoring = missing.flatMap(({ size }) => size ?? []);
   if (restoring.length < needed)

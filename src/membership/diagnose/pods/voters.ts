@@ -12,6 +12,8 @@ export interface Voter {
   readonly label: string;
   /** Whether it still has its data. */
   readonly data: 'kept' | 'lost' | 'unknown';
+  /** Its pod reports that it has no data, whatever became of its PVC. */
+  readonly isEmpty: boolean;
   readonly isMissing: boolean;
   /** The StatefulSet and the replica count that would restore its pod. */
   readonly size: { readonly set: string; readonly replicas: number } | undefined;
@@ -20,7 +22,7 @@ export interface Voter {
 }
 
 export function votersOf(present: LeaderlessVoters, facts: Facts, settings: Settings): readonly Voter[] {
-  const { configuration, responding, sealed, missing, absentVoters, isShown } = present;
+  const { configuration, responding, sealed, empty, missing, absentVoters, isShown } = present;
   // A loss that the operator did not witness has no date. A store without terms lists its voters only while it has a leader.
   const isWitnessed =
     facts.cluster.status.term !== undefined || (!isShown && !settings.store.capabilities.idBoundToVolume);
@@ -35,9 +37,12 @@ export function votersOf(present: LeaderlessVoters, facts: Facts, settings: Sett
       !responding.includes(id) &&
       isCrashLooping(podName(podOrdinal.set, podOrdinal.ordinal), facts);
     const hasData = sealed.includes(id) || (volume === 'kept' && !isCrashing);
+    const isEmpty = empty.includes(id);
+    const isLost = volume === 'deleted' || volume === 'replaced';
     return {
       label: labelIn(configuration, id),
-      data: hasData ? 'kept' : volume === 'deleted' || volume === 'replaced' ? 'lost' : 'unknown',
+      data: isEmpty ? 'lost' : hasData ? 'kept' : isLost ? 'lost' : 'unknown',
+      isEmpty,
       isMissing: missing.includes(id),
       size: absentVoters.has(id) ? sizeFor(podOrdinal, facts) : undefined,
       blocker: absentVoters.has(id) ? blockerOf(podOrdinal, facts) : undefined,
