@@ -32,6 +32,8 @@ export interface FakeNats {
   readonly messages?: readonly number[];
   /** The ordinals of the servers that are not current in their streams. */
   readonly lagging?: readonly number[];
+  /** What their health checks say. */
+  readonly healthError?: string;
   /** The servers that share the system account over a leaf node connection to db-1. */
   readonly leafNodes?: readonly string[];
   /** Merged into `/varz`. */
@@ -125,6 +127,7 @@ function monitorPort(nats: FakeNats, own: number): Responder {
     },
     ...(own === 1 &&
       leafNodes && { '/leafz': { leafs: leafNodes.map((name) => ({ name })) }, '/routez': { routes: [] } }),
+    '/healthz': { error: lagging.includes(own) ? nats.healthError : undefined },
     '/raftz': { $SYS: { _meta_: meta } },
     '/accountz': { system_account: '$SYS', accounts: ['$SYS', 'APP'] },
   };

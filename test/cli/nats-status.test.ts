@@ -55,6 +55,14 @@ test('a server that is not current is a finding', async () => {
 });
 
 test.each([
+  ['has stopped after a failed write', 'stream write error: no such file', 'RestartPods'],
+  ['only lags', 'group node unhealthy', 'LookAtPod'],
+])('the next step for a replica that %s', async (_, healthError, kind) => {
+  const { report } = await reportOn({ lagging: [1], healthError });
+  expect(report.nextStep?.steps).toMatchObject([{ kind, names: { pods: ['db-1'] } }]);
+});
+
+test.each([
   [{ version: '2.16.0' }, 'healthy', 'Healthy', 'not supported on NATS 2.16.0'],
   [{ trusted_operators_jwt: ['jwt'] }, 'healthy', 'Healthy', 'not supported with JWT accounts'],
   [{ gateway: { name: 'db' } }, 'unknown', 'StoreUnsupported', 'superclusters are not supported'],

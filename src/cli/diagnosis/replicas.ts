@@ -11,6 +11,7 @@ import { counted, labelOf, someOf } from '../../api/text.ts';
 import { assess } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { adviceOnFact, withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
+import { writeErrorAdvice } from '../../membership/diagnose/pods/repair.ts';
 import { firstFailure } from '../../membership/model/check.ts';
 import { evacuationChecks, manualSteps, nounOf } from '../../membership/data/evacuation-checks.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
@@ -24,6 +25,7 @@ import { cannotRemoveIn, holdingsOf, unsupportedIn } from '../../membership/view
 import type { Inspection } from '../inspect/inspect.ts';
 import { readErrorFindings } from './access-advice.ts';
 import { found } from './findings.ts';
+import type { ReportFinding } from './findings.ts';
 import type { MemberReport } from './members.ts';
 import type { Diagnosis } from './report.ts';
 import { inStopOrder } from './room.ts';
@@ -71,8 +73,17 @@ export function replicaFindings(inspection: Inspection, members: readonly Member
       found('Data', 'DataAtRisk', each, ...names),
     ),
     ...unhealthy,
+    ...stoppedReplicas(members, context),
     ...(lagging ? [found('Data', 'StreamsUnhealthy', lagging)] : []),
   ];
+}
+
+/** One query cannot tell how long a replica has lagged, so only one that reports a failed write gets a repair. */
+function stoppedReplicas(members: readonly MemberReport[], context: Context): readonly ReportFinding[] {
+  return members.flatMap(({ id, pod, state }) => {
+    const advice = pod !== undefined && state === 'live' ? writeErrorAdvice(id, pod, context) : undefined;
+    return advice === undefined ? [] : { ...found('Data', 'ReplicaNotCurrent', advice), label: pod };
+  });
 }
 
 /** One message for each remedy and login. The commands of another member depend on where these streams land. */

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { parseTime } from '../../ports/wall-time.ts';
 import { longList } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
+import { bodyText } from '../common/request.ts';
 import { get, getJson, listLimits, maxAccounts, maxListed } from './monitor.ts';
 import type { Server } from './monitor.ts';
 import { isHealthyWithoutLeader } from './support.ts';
@@ -10,20 +11,25 @@ import { isHealthyWithoutLeader } from './support.ts';
 /** Milliseconds. The health check visits every stream and consumer, and a view is only useful while it is recent. */
 const timeout = 500;
 
+export interface Health {
+  /** The status of `/healthz`. Undefined without a response. */
+  readonly health: number | undefined;
+  /** It names a stream or a consumer that has stopped because it could not write. */
+  readonly hasWriteError: boolean;
+}
+
 /**
- * The status of `/healthz`, or undefined without a response. After a restart, older versions pass it until they hear from a
+ * After a restart, older versions pass `/healthz` until they hear from a
  * stream's leader and learn that they are behind. That counts as 503, as it does in newer ones.
  */
-export async function readHealth(node: AdminNode, server: Server): Promise<number | undefined> {
+export async function readHealth(node: AdminNode, server: Server): Promise<Health> {
   const quick = { ...node, timeout: Math.min(node.timeout, timeout) };
   // First, so that the health check sees what the leaders have reported.
   const hasLeaders = mayBeUnaware(server) ? await knowsLeaders(quick).catch(() => undefined) : true;
-  const status = await get(quick, '/healthz').then(
-    (response) => response.status,
-    () => undefined,
-  );
-  if (status !== 200 || hasLeaders === true) return status;
-  return hasLeaders === false ? 503 : undefined;
+  const response = await get(quick, '/healthz').catch(() => undefined);
+  const hasWriteError = response?.status === 503 && /\b(stream|consumer|node) write error: /.test(bodyText(response));
+  if (response?.status !== 200 || hasLeaders === true) return { health: response?.status, hasWriteError };
+  return { health: hasLeaders === false ? 503 : undefined, hasWriteError };
 }
 
 /** Milliseconds. Longer than the chart's startup probe lets a server take to recover its streams. */

@@ -9,6 +9,7 @@ import { describeStatus, failed, StatusError } from '../common/errors.ts';
 import { bodyText } from '../common/request.ts';
 import { certificatesOf } from './certificates.ts';
 import { readHealth } from './health.ts';
+import type { Health } from './health.ts';
 import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, readServer } from './monitor.ts';
 import type { MetaGroup, Server } from './monitor.ts';
 import type { OfflineStreams } from './offline.ts';
@@ -30,11 +31,9 @@ const usageSchema = z.object({
     .prefault({}),
 });
 
-interface Responses {
+interface Responses extends Health {
   readonly server: Server;
   readonly usage: z.output<typeof usageSchema>;
-  /** The status of `/healthz`. Undefined without a response. */
-  readonly health: number | undefined;
 }
 
 /** Reads the meta group last, so that its leader contact and log position are as recent as possible. */
@@ -43,15 +42,16 @@ export async function read(node: AdminNode, offline: OfflineStreams): Promise<Re
     const server = await readServer(node);
     node.onCertificates?.(certificatesOf(server));
     const usage = await getJson(node, '/jsz', usageSchema);
-    const health = await readHealth(node, server);
+    const { health, hasWriteError } = await readHealth(node, server);
+    const responses = { server, usage, health, hasWriteError };
     const hasOffline = await offline.existOn(node, server, health === 200 && !usage.disabled);
     const leafNames = await readLeafNames(node, server);
     const raft = await get(node, metaGroupPath);
     const meta = decodeMetaGroup(raft);
-    if (!meta) return withoutMetaGroup({ server, usage, health }, raft);
+    if (!meta) return withoutMetaGroup(responses, raft);
     const topology = unsupportedTopology({ server, leafNames, isListening: health !== notListening }, meta);
     if (topology !== undefined) return { ...failed('unsupported', topology), hasForeignVoters: true };
-    return withMetaGroup({ server, usage, health }, meta, hasOffline);
+    return withMetaGroup(responses, meta, hasOffline);
   } catch (error) {
     if (error instanceof StatusError) return classifyStatus(error.response);
     throw error;
@@ -88,7 +88,8 @@ function notClustered(state: string) {
   return { kind: 'notClustered', usesRaft: false, message: `${state}, so NATS has no Raft group` } as const;
 }
 
-function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, hasOffline: boolean): ReadResult {
+function withMetaGroup(responses: Responses, meta: MetaGroup, hasOffline: boolean): ReadResult {
+  const { server, usage } = responses;
   const ids = memberIdsOf(meta);
   if (ids === undefined)
     return {
@@ -121,7 +122,7 @@ function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, ha
     confirmed: false,
     forwarded: false,
     records: isLeader ? recordsOf(server, meta) : new Map(),
-    replicas: heldReplicas({ server, usage, health }, hasOffline),
+    replicas: heldReplicas(responses, hasOffline),
     ...(unsupported !== undefined && { unsupported }),
     ...(cannotRemove !== undefined && { cannotRemove }),
   };
@@ -129,13 +130,20 @@ function withMetaGroup({ server, usage, health }: Responses, meta: MetaGroup, ha
 }
 
 /** A server over its limit refuses writes, although its health check may pass. */
-function heldReplicas({ server, usage, health }: Responses, hasOffline: boolean): HeldReplicas {
+function heldReplicas({ server, usage, health, hasWriteError }: Responses, hasOffline: boolean): HeldReplicas {
   const isFull = usage.storage > usage.config.max_storage || usage.memory > usage.config.max_memory;
   const isCurrent = health === 200 && !usage.disabled;
   const isBehind = !isCurrent && health !== undefined;
   const problem = isFull ? 'StorageFull' : hasOffline ? 'StreamOffline' : isBehind ? 'NotCurrent' : undefined;
   const { start: startedAt } = server;
-  return { count: usage.streams, isCurrent, startedAt, canEvacuate: canEvacuate(server), ...(problem && { problem }) };
+  return {
+    count: usage.streams,
+    isCurrent,
+    startedAt,
+    canEvacuate: canEvacuate(server),
+    ...(problem && { problem }),
+    ...(hasWriteError && { hasWriteError }),
+  };
 }
 
 const roles: Readonly<Record<MetaGroup['state'], RaftRole>> = {

@@ -31,6 +31,15 @@ describe('a live member with a problem in its streams', () => {
   });
 
   test.each([
+    ['reports a failed write is advised to restart', { hasWriteError: true }, undefined],
+    ['only lags is advised to restart on a condition', {}, 'If its volume was full'],
+  ] as const)('that %s', (_, report, condition) => {
+    const { findings = [] } = reports(lasting(), 1, { ...behind, ...report }).reconcile().status;
+    const steps = findings.find(({ cause }) => cause === 'ReplicaNotCurrent')?.steps ?? [];
+    expect(steps.map((step) => [step.kind, step.condition])).toEqual([['RestartPods', condition]]);
+  });
+
+  test.each([
     ['StorageFull', 'Over a storage limit'],
     ['StreamOffline', 'Too old for the settings of a stream, which stays offline'],
   ] as const)('%s makes the cluster not Ready at once, until it is fixed', (problem, state) => {

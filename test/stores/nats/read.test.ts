@@ -276,6 +276,14 @@ test.each<[string, string | undefined, (replay: Replay) => Replay]>([
 );
 
 test.each([
+  ["JetStream stream 'A > B' is not current: stream write error: Error creating msg block file", true],
+  ["JetStream stream 'A > B' is not current: group node unhealthy", undefined],
+])('the health check %j reports a write error: %s', async (error, hasWriteError) => {
+  const replay = new Replay('leader').onGet('/healthz', httpResponse(503, { status: 'unavailable', error }));
+  expect((await viewOf(replay)).replicas?.hasWriteError).toBe(hasWriteError);
+});
+
+test.each([
   ['2030-01-01T00:00:00Z', [{ loadedAt: expect.any(Number), notAfter: Date.UTC(2030, 0, 1) }]],
   ['0001-01-01T00:00:00Z', []],
   [undefined, []],

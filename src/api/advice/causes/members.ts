@@ -54,7 +54,8 @@ export const memberCauses = {
   },
   ReplicaNotCurrent: {
     meaning: 'A NATS server is a live member, but stays behind in its streams.',
-    remedy: 'Read its log. If its volume was full, enlarge it and restart the pod (docs/runbooks/replicas-behind.md).',
+    remedy:
+      'Read its log. After a failed write, make room on its volume and restart the pod (docs/runbooks/replicas-behind.md).',
   },
   MessagesMissing: {
     meaning: 'The copy of a stream on one server lacks messages that another server kept.',

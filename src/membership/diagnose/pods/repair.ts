@@ -13,6 +13,7 @@ import type { Context } from '../../state/context.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { failureOf, whyNotRunning } from '../../views/not-running.ts';
 import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
+import { replicasOf } from '../../views/replicas.ts';
 import { judgedStep, stopVerdict } from './stop-verdict.ts';
 import {
   containerAdvice,
@@ -83,11 +84,23 @@ function removedAdvice(pod: string, context: Context): Message {
   return sentences(check, replaceStep(pod, check ? { condition: 'Otherwise' } : { purpose: 'To rejoin it' }, context));
 }
 
-/** A replica that stopped on a full volume does not resume when there is space again. */
+/** A replica that stopped on a full volume does not resume when there is space again. Older versions do not report that. */
 export function catchUpAdvice(id: string, pod: string, context: Context): Message | undefined {
   if (lastingProblemOf(id, context) !== 'NotCurrent') return undefined;
   const restart = restartStep(pod, { condition: 'If its volume was full', lead: 'enlarge it and run' }, context);
-  return text`${diagnosed('ReplicaNotCurrent', [pod])}The member is not current in its streams. ${restart}`;
+  return (
+    writeErrorAdvice(id, pod, context) ??
+    text`${diagnosed('ReplicaNotCurrent', [pod])}The member is not current in its streams. ${restart}`
+  );
+}
+
+/** Undefined unless the member reports that a replica could not write. */
+export function writeErrorAdvice(id: string, pod: string, context: Context): Message | undefined {
+  if (!replicasOf(id, context.raft)?.hasWriteError) return undefined;
+  const lead = 'Enlarge its volume if that is full. Then resume the replica with';
+  const tail = '. If its files were deleted, first back up any stream that has no other replica.';
+  const state = 'A replica has stopped after a failed write, and does not resume by itself.';
+  return text`${diagnosed('ReplicaNotCurrent', [pod])}${state} ${restartStep(pod, { lead, tail }, context)}`;
 }
 
 function restartStep(pod: string, wording: Wording, { settings: { namespace } }: Context): Step {
