@@ -1,5 +1,5 @@
 /** What `status` prints for a store that needs attention: the cause, the members and one next step, on one screen. */
-import { mapWords } from '../../api/advice/message.ts';
+import { mapWords, stepsIn } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { withPaths } from '../../api/links.ts';
 import { beginningsOf } from '../io/layout.ts';
@@ -44,15 +44,22 @@ export function screenText(report: Report, now: number, fits: Fits): readonly Li
     step: advice.step,
     omitted: advice.hasLaterSteps ? 'the next steps' : 'the full report',
   };
-  const essential = fits(linesOf(linked)) ? linked : withoutUrls(linked);
+  const short = withoutUrls(linked);
+  // A repair and its warnings matter more than the table.
+  const isRepair = stepsIn(advice.step ?? '').some(
+    ({ risk, command }) => risk !== 'Reads' || command.kind === 'PrintManifest',
+  );
+  const essential = [linked, short, ...(isRepair ? [{ ...short, members: [] }] : [])].find((each) =>
+    fits(linesOf(each)),
+  );
   // What is cut off may be a condition for the step, so a harmless one takes its place.
-  if (!fits(linesOf(essential))) {
+  if (!essential) {
     const look = lastResort(report);
-    return linesOf(clipped({ ...essential, step: look && noteOf(look) }, fits));
+    return linesOf(clipped({ ...short, step: look && noteOf(look) }, fits));
   }
 
   let screen = essential;
-  let isComplete = advice.isComplete && table.isComplete;
+  let isComplete = advice.isComplete && table.isComplete && essential.members === table.lines;
   /** Adds the first of these forms that fits. */
   const add = (...forms: readonly Partial<Screen>[]): void => {
     const form = forms.find((each) => fits(linesOf({ ...screen, ...each })));

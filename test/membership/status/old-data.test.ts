@@ -12,7 +12,7 @@ const silent = 'Unreachable: no response within 5 s';
 const oldData = 'OldData: Its member was removed and cannot restart on the old data.';
 const deletePod = 'kubectl delete pod etcd-3 -n db';
 const deleteBoth = `run \`kubectl delete pvc data-etcd-3 -n db --wait=false && ${deletePod}\`.`;
-const notYet = `${oldData} Do not delete anything yet.`;
+const notYet = 'OldData: Do not delete anything yet. Its member was removed and cannot restart on the old data.';
 const add = 'Add its member with `etcdctl member add etcd-3 --learner --peer-urls=http://etcd-3.etcd:2380`.';
 const added: Member = { id: 'again', name: 'etcd-3', suffrage: 'Nonvoter', address: '', neverRan: true };
 
@@ -60,7 +60,7 @@ describe('the pod template', () => {
 
   test('must list exactly the members and the pod', () => {
     expect(absentee(scaledBackUp({ startup: fixedPeers(5) }))).toContain(
-      'Do not delete anything yet. etcd-3 can join only if its peer list matches the members. First set ' +
+      `${notYet} etcd-3 can join only if its peer list matches the members. First set ` +
         '`--initial-cluster` to exactly etcd-0, etcd-1, etcd-2, etcd-3 in',
     );
     expect(absentee(scaledBackUp({ startup: fixedPeers(4) }))).toContain(deleteBoth);
@@ -86,6 +86,15 @@ describe('of two pods', () => {
     expect(absentee(world, 'etcd-4')).toBe(waitsFor('etcd-3'));
     expect(syncOf(world)?.message).toMatch(/^etcd-3: .*data-etcd-3.* etcd-4: .*Do not delete anything yet/);
     expect(syncOf(world)?.message).not.toContain('data-etcd-4');
+  });
+
+  test('the warning for one that crash-loops comes before any step', () => {
+    const world = scaledBackUp({}, 2).pod('etcd-4', { crashLooping: true });
+    world.status = { ...world.status, removals: [] };
+    const { findings = [] } = world.reconcile().status;
+    const { state, steps } = findings.find(({ subjects }) => subjects?.[0] === 'etcd-4') ?? {};
+    expect(state?.map(({ text }) => text).join('')).toContain('Do not delete anything yet.');
+    expect(steps?.[0]?.kind).toBe('ReplaceMember');
   });
 
   test('the second has its PVC named once the first is a live voter, not a learner', () => {

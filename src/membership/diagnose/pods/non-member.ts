@@ -23,7 +23,7 @@ export function crashesOutsideAdvice(
   if (tooFewLivePods(rejoining.set, rejoining.ordinal, context))
     return sentences(rejoinAdvice(rejoining, cluster), log);
   const replace = replaceStep(pod, { condition: 'If its log says that it was removed' }, context);
-  return sentences(replace, log, rejoinAdvice(rejoining, cluster));
+  return rejoinAdvice(rejoining, cluster, sentences(replace, log));
 }
 
 /** A member that was removed while it ran tries to join only when it starts. */

@@ -22,9 +22,13 @@ import { fewerPodsAdvice, templateAdvice } from './start-script.ts';
 /**
  * The next step for a pod that has to rejoin. It must be safe to follow literally: a PVC is named for deletion only while
  * quorum is verified, for one pod at a time, if that pod can join with an empty volume, and if the PVC holds nothing but the
- * data of a member that the operator removed.
+ * data of a member that the operator removed. `first` has steps to try before those.
  */
-export function rejoinAdvice({ set, ordinal, removal }: Rejoining, cluster: ClusterAssessment): Message {
+export function rejoinAdvice(
+  { set, ordinal, removal }: Rejoining,
+  cluster: ClusterAssessment,
+  first?: Message,
+): Message {
   const { context } = cluster;
   const { situation, steps } = removal
     ? afterRemoval(removal, set, ordinal, cluster)
@@ -36,9 +40,9 @@ export function rejoinAdvice({ set, ordinal, removal }: Rejoining, cluster: Clus
     turnOf(set, ordinal, context) ??
     (problem && templateAdvice(problem)) ??
     partitionOf(set, ordinal, context);
-  return blocker === undefined
-    ? sentences(situation, unknownStartup(set, context), ...steps)
-    : sentences(situation, 'Do not delete anything yet.', blocker);
+  if (blocker === undefined) return sentences(first, situation, unknownStartup(set, context), ...steps);
+  // The warning opens the message, because a screen leaves out later sentences and later steps.
+  return sentences('Do not delete anything yet.', situation, first, blocker);
 }
 
 /** For a live learner that nothing else would promote. */
