@@ -81,5 +81,6 @@ test('the JSON has the next step, with its names and its command', async () =>
         message: expect.stringContaining('`kubectl raft init sts/db -n demo`'),
         command: 'kubectl raft init sts/db -n demo',
       },
+      expect.objectContaining({ kind: 'LeaveObserveMode', isSequel: true }),
     ],
   }));

@@ -1,3 +1,4 @@
+import type { Message } from '../../api/advice/message.ts';
 import { step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { group, kind, version } from '../../api/raftcluster.ts';
@@ -75,7 +76,7 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
   }
   if (isVerified && problems.length === 0) {
     const isObserving = textAt(spec, 'removal', 'mode') === 'Observe';
-    terminal.note(...(isObserving ? automaticAdvice(inspection, metadata.name) : []));
+    terminal.note(...(isObserving ? observeNotes(inspection, report, metadata.name) : []));
     return 'healthy';
   }
   const commands = discovered.credentials.token ? [] : tokenCommands(inspection, flags.guards === true);
@@ -84,6 +85,17 @@ export async function init(session: Session, targets: Targets, flags: InitFlags)
     ...(commands.length > 0 ? ['', ...commands.map(verbatim)] : []),
   );
   return 'unknown';
+}
+
+/** What it takes to leave Observe mode, if the store needs preparation or has members to remove. */
+function observeNotes(inspection: Inspection, report: Report, raftCluster: string): readonly Message[] {
+  if (inspection.discovered.clientPort) return automaticAdvice(inspection, raftCluster);
+  if (!report.findings.some(({ cause, steps }) => cause === 'DeadVoterPending' && steps.length > 0)) return [];
+  const patch = step(
+    { kind: 'LeaveObserveMode', namespace: report.namespace, raftCluster },
+    { lead: 'To have them removed, apply the manifest and run:', form: 'bare', tail: '' },
+  );
+  return [text`In Observe mode, the operator removes no dead members. ${patch}`];
 }
 
 /** The RaftCluster that already manages this store. Throws `CommandError` if the manifest would replace another store's. */

@@ -22,7 +22,7 @@ export function lookAtMember(diagnosis: Diagnosis, among?: readonly string[]): F
     ...podsOf(members.filter(({ state }) => state === 'responding')),
   ].filter(
     ({ name, member, podStatus }) =>
-      podStatus !== 'scaled away' && (among?.some((each) => each === name || each === member) ?? true),
+      !['scaled away', '-'].includes(podStatus) && (among?.some((each) => each === name || each === member) ?? true),
   );
   const pod = candidates.find(({ podStatus }) => podStatus !== 'Running') ?? candidates[0];
   if (!pod) return undefined;

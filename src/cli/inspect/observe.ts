@@ -17,6 +17,7 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
+import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient } from '../../ports/http.ts';
 import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
@@ -103,9 +104,9 @@ export async function observe(query: Query): Promise<Observed> {
 
 /** A member without a pod may run elsewhere. The operator checks that in its next poll, but the plugin has only one. */
 function withSignsOfLife(driver: StoreDriver, { pods }: Snapshot, settings: Settings): StoreDriver {
-  const hasNoPod = ({ name }: Member) => {
-    const pod = podOfMember(name, settings);
-    return pod !== undefined && !pods.has(pod);
+  const hasNoPod = (member: Member) => {
+    const pod = podOfMember(member.name, settings);
+    return pod === undefined ? !hasUnknownPod(member) : !pods.has(pod);
   };
   return {
     ...driver,

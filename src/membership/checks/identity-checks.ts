@@ -42,7 +42,7 @@ function unmanaged(target: Target): Refusal {
     'Unmanaged',
     sentences(
       `Member ${labelOf(target)} does not belong to any StatefulSet in spec.members.`,
-      symptom({ kind: 'OutsideSpec' }),
+      symptom({ kind: 'OutsideSpec', member: target.id }),
     ),
   );
 }

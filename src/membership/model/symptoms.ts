@@ -94,7 +94,7 @@ export type RemovalSymptom =
   /** Another member has its name. Without `member`, `spec.decommission` lists that name. */
   | { readonly kind: 'NameShared'; readonly member?: string }
   | { readonly kind: 'MayRunInOtherPod' }
-  | { readonly kind: 'OutsideSpec' }
+  | { readonly kind: 'OutsideSpec'; readonly member: string }
   | { readonly kind: 'DecommissionSpent' }
   | { readonly kind: 'TemplatesOverlap' }
   | { readonly kind: 'TemplateUnconfirmed' }

@@ -42,7 +42,8 @@ export async function deadVoters(user: User): Promise<void> {
   expect(await node.voters()).toHaveLength(5);
 
   await site.operator();
-  const applied = await user.run('kubectl raft init statefulset.apps/etcd | kubectl apply -f -', user.asAdmin);
+  const [init, leaveObserve = ''] = found.stdout.match(/(?<=^ {4})kubectl .*/gm) ?? [];
+  const applied = await user.run(`${init} | kubectl apply -f -`, user.asAdmin);
   expect(applied.stderr).toContain('3 of 3 pods responded with these settings. 2 dead voters.');
   const log = site.bed.run.file(`${namespace}-watch.log`);
   const args = ['-c', 'exec kubectl raft status etcd -w'];
@@ -51,10 +52,8 @@ export async function deadVoters(user: User): Promise<void> {
     waitUntil(`${pattern.source} in ${log}`, { timeout: 90_000 }, () => pattern.test(readFileSync(log, 'utf8')));
   await watched(/etcd-4 +voter +scaled away +dead +Settling/);
   expect((await user.run('kubectl raft status etcd')).code).toBe(1);
-  await user.run(
-    `kubectl patch raft etcd --type=merge -p '{"spec":{"removal":{"mode":"Automatic","delay":"10s"}}}'`,
-    user.asAdmin,
-  );
+  await user.run(`kubectl patch raft etcd --type=merge -p '{"spec":{"removal":{"delay":"10s"}}}'`, user.asAdmin);
+  await user.run(leaveObserve, user.asAdmin);
   await watched(/Healthy\. Tolerates 1 pod failure\.[^]*\netcd-3 +Removed +\d+[ms]\w*\netcd-4 +Removed +\d+[ms]\w*\n/);
   await watch.stop(5000);
   const { stdout, code } = await user.until('kubectl raft status raft/etcd -o yaml', 'verdict: healthy');
@@ -107,6 +106,5 @@ export async function unreachable(user: User): Promise<void> {
 
   await site.bed.kube.scale(namespace, 'arc', 1);
   const lost = await user.until('kubectl raft status sts/arc', 'Quorum is lost. 4 dead voters.');
-  expect(lost).toMatchObject({ code: 1, stdout: expect.stringMatching(/kubectl get pvc[^]*next steps, add -o wide/) });
-  await user.until('kubectl raft status sts/arc -o wide', 'kubectl scale');
+  expect(lost).toMatchObject({ code: 1, stdout: expect.stringMatching(/kubectl get pvc[^]*kubectl scale/) });
 }

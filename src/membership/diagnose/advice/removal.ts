@@ -8,6 +8,7 @@ import { namingAdvice } from '../../model/identity.ts';
 import type { RemovalSymptom } from '../../model/symptoms.ts';
 import type { Context } from '../../state/context.ts';
 import { keepsVolumes } from '../../views/volumes.ts';
+import { unheardOutsiders } from '../pods/outside.ts';
 import { stopVerdict } from '../pods/stop-verdict.ts';
 import { inWords } from './in-words.ts';
 import type { AdviceTable } from './table.ts';
@@ -44,12 +45,21 @@ export const removalAdvice: AdviceTable<RemovalSymptom> = {
       ? inWords('EditSpec', cluster, 'Add the ID of the dead one to spec.decommission')
       : inWords('EditSpec', cluster, `add ${member} to spec.decommission`, 'If this one is permanently gone'),
   MayRunInOtherPod: (_, cluster) => inWords('BringBackPods', cluster, 'Make every pod live'),
-  OutsideSpec: (_, cluster) =>
-    inWords(
-      'EditMemberSets',
-      cluster,
-      'Add its StatefulSet to spec.members, or its ID to spec.decommission if it is permanently gone',
-    ),
+  OutsideSpec: ({ member }, cluster) => {
+    const members = unheardOutsiders(cluster.context);
+    if (!members.includes(member))
+      return inWords(
+        'EditMemberSets',
+        cluster,
+        'Add its StatefulSet to spec.members, or its ID to spec.decommission if it is permanently gone',
+      );
+    const words = {
+      condition: 'If the members without a StatefulSet are permanently gone',
+      lead: 'decommission them with',
+      tail: '. Otherwise, add their StatefulSet to spec.members.',
+    };
+    return text`${step(decommission(members, cluster), words)}`;
+  },
   DecommissionSpent: (_, cluster) =>
     inWords('EditSpec', cluster, 'Remove the entry, and add it again only if the member is gone again'),
   TemplatesOverlap: (_, cluster) =>

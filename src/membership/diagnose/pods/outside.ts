@@ -3,9 +3,13 @@ import { step } from '../../../api/advice/step.ts';
 import type { Step } from '../../../api/advice/step.ts';
 import { sentences } from '../../../api/advice/text.ts';
 import { labelOf } from '../../../api/text.ts';
+import type { MemberRecord } from '../../model/evidence.ts';
+import { podOrdinalOf } from '../../model/identity.ts';
 import { isDesired } from '../../model/observation.ts';
 import type { Context } from '../../state/context.ts';
+import { longestSilence } from '../../state/signs-of-life.ts';
 import { memberTargets } from '../../state/target.ts';
+import { hasUnknownPod } from '../../views/anonymous-members.ts';
 import { whyNotRunning } from '../../views/not-running.ts';
 import { outsideVoters } from '../../views/outside-voters.ts';
 
@@ -16,6 +20,22 @@ export function outsideAdvice(context: Context): Message {
     { condition: 'If they run in a StatefulSet of this namespace', lead: 'add it to spec.members' },
   );
   return sentences(listing, changeByHand(context));
+}
+
+/** The IDs of the members that belong to no StatefulSet, are not decommissioned, and are silent according to the leader. */
+export function unheardOutsiders(context: Context): readonly string[] {
+  const { raft, settings, state } = context;
+  return raft.configuration
+    .filter((member) => podOrdinalOf(member.name, settings) === undefined && !hasUnknownPod(member))
+    .filter(({ id, name }) => !settings.decommission.some((entry) => entry === id || entry === name))
+    .filter(({ id }) => showsSilence(state.leader?.view.records.get(id)))
+    .map(({ id }) => id);
+}
+
+/** A stamp shows nothing by itself. */
+function showsSilence(record: MemberRecord | undefined): boolean {
+  if (record === undefined || 'lastHeard' in record) return false;
+  return 'isConnected' in record ? !record.isConnected : record.silentFor > longestSilence;
 }
 
 function changeByHand(context: Context): Step {
