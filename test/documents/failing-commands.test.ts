@@ -61,6 +61,12 @@ test.each(recoveries)('%s: stops at step 1 if the PVC of a survivor is Terminati
   expect([status, output]).toEqual([1, expect.stringMatching(/PVC data-\w+-0 is Terminating/)]);
 });
 
+test.each(recoveries)('%s: without a RaftCluster, no step names one', async (page) => {
+  const [settings, ...steps] = shellBlocks(page).map(({ text }) => text);
+  const { status, calls } = await run(`${settings}raft=\n${steps.join('')}`, newDirectory());
+  expect([status, calls.filter((call) => /^kubectl \w+ raft\b/.test(call))]).toEqual([0, []]);
+});
+
 /** Each attempt gets a copy of `directory`. Returns the copy in which the last call failed. */
 async function expectStopAtEachCall(text: string, directory: string): Promise<string> {
   const { status, calls } = await run(text, newDirectory(directory));

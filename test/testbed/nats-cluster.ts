@@ -25,6 +25,8 @@ export interface NatsSet {
   readonly replicas: number;
   /** The number of pods in the route list, which `kubectl scale` does not change. Default: `replicas`. */
   readonly routes?: number;
+  /** Another StatefulSet, whose cluster these servers join. */
+  readonly joins?: string;
   /** The namespace that the routes name. Default: none. */
   readonly routeNamespace?: string | undefined;
   /** Default: `named`. */
@@ -165,7 +167,8 @@ function podSpec(set: NatsSet): unknown {
 }
 
 function configOf(set: NatsSet): string {
-  const { name, replicas, routes = replicas, accounts = 'named', jetStream = true, clustered = true } = set;
+  const { replicas, routes = replicas, accounts = 'named', jetStream = true, clustered = true } = set;
+  const name = set.joins ?? set.name;
   const domain = set.routeNamespace === undefined ? '' : `.${set.routeNamespace}.svc.cluster.local`;
   const route = (ordinal: number) => `nats://${name}-${ordinal}.${name}-headless${domain}:${NATS_PORTS.cluster}`;
   const bound = { host: '<< $POD_ADDRESS >>' };

@@ -66,7 +66,7 @@ export class NatsStore extends Store {
   override async start(replicas: number): Promise<void> {
     const { jetStream = true, clustered = true, dataOn = replicas } = this.#set;
     await super.start(replicas);
-    if (!jetStream) return;
+    if (!jetStream || this.#set.joins !== undefined) return;
     if (clustered) await this.everyNodeLists(Array.from({ length: replicas }, (_, index) => `${this.name}-${index}`));
     if (dataOn > 0) await this.data.addDefaults(dataOn);
   }
@@ -78,9 +78,10 @@ export class NatsStore extends Store {
     return this.nodeAt(found.address);
   }
 
-  /** Shell text that points the `nats` CLI at this pod, in place of a user's port forward. */
+  /** Shell text that points the `nats` CLI and `$monitor` at this pod, in place of a user's port forward. */
   cliTarget(pod: string): string {
-    return `export NATS_URL=nats://${this.running.find(({ key }) => key === this.pod(pod))?.address}:4222`;
+    const address = this.running.find(({ key }) => key === this.pod(pod))?.address;
+    return `export NATS_URL=nats://${address}:4222 monitor=http://${address}:8222`;
   }
 
   /** A client of any running pod, or only of this one. It is closed when the scenario ends. */

@@ -43,6 +43,10 @@ export class Runbook {
     expectOutcome(await this.#paste(step, broken), 1, `Step ${step} failed. Fix the cause and paste it again.`);
   }
 
+  async expectFailure(step: number, message: string): Promise<void> {
+    expectOutcome(await this.#paste(step), 1, message);
+  }
+
   async expectRefused(...steps: readonly number[]): Promise<void> {
     for (const step of steps) expectOutcome(await this.#paste(step), 1, `Step ${step} was not run.`);
   }

@@ -89,7 +89,8 @@ export { downAndUp, fixedPeerList, newerPvc, plannedDownAndUp, quickstart } from
 export { orderedReady } from './etcd-ordered-ready.ts';
 export { otherKeys } from './etcd-other-keys.ts';
 export { peerTls } from './etcd-peer-tls.ts';
-export { recoverEtcd, twinCluster } from './etcd-recovery.ts';
+export { natsDirectoryDeleted, natsSetDeleted, scaledToOne } from './default-screen.ts';
+export { recoverEtcd, recoverEtcdAlone, twinCluster } from './etcd-recovery.ts';
 export { retiredSet } from './etcd-retired-set.ts';
 export { secured } from './etcd-secured.ts';
 export { wakesInSteps } from './etcd-wake-up.ts';
@@ -108,7 +109,7 @@ export {
 export { natsAuthCallout, natsMissingPermission, natsWrongUsers } from './nats-credentials.ts';
 export { natsOutsideItsPvc } from './nats-data-directory.ts';
 export { natsGuardedRollout, natsNeverCurrent, natsPlannedUnderGuard, natsWithoutCredentials } from './nats-guards.ts';
-export { recoverNats } from './nats-recovery.ts';
+export { recoverNats, recoverNatsAlone } from './nats-recovery.ts';
 export { movedByHand, natsUpgrade, removedByHand } from './nats-versions.ts';
 export { fullServers, roomBySingleMoves, roomForData, roomForReservations } from './nats-room.ts';
 export { natsSample } from './nats-sample.ts';
@@ -127,7 +128,7 @@ export { guardedWhileSealed } from './vault-guard.ts';
 export { loginGuide, loginLifetime, loginWithoutQuorum } from './vault-login.ts';
 export { oldData, oldDataUnderNewLeader } from './vault-old-data.ts';
 export { pollCost } from './vault-poll-cost.ts';
-export { recoverVault, recoverVaultFromTwo } from './vault-recovery.ts';
+export { recoverVault, recoverVaultAlone, recoverVaultFromTwo } from './vault-recovery.ts';
 export { sealedPods, tlsReload } from './vault-settings.ts';
 export { weaviateRejoins } from './weaviate-rejoin.ts';
 export { acceptedLoss, dataSurvives, guardedShards, plannedWithData } from './weaviate-data.ts';

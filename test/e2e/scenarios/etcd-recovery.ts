@@ -18,6 +18,7 @@ import { Runbook, runAsUser } from '../harness/runbook.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
+import { ScreenUser } from '../harness/screen-user.ts';
 import type { Store } from '../harness/store.ts';
 
 const page = 'docs/runbooks/recover-etcd.md';
@@ -120,6 +121,26 @@ export const recoverEtcd = scenario(
   },
 );
 
+export const recoverEtcdAlone = scenario('recovery: the runbook works without an operator', async (scene) => {
+  const provisioner = new Provisioner(scene.suite.bed.kube, scene.namespace);
+  try {
+    const [store, reader] = await Promise.all([scene.store(3), ScreenUser.in(scene)]);
+    const user = await EtcdUser.withData(scene, store);
+    await user.stopWriting();
+    store.ungraceful();
+    await store.scaleTo(1);
+    await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
+    await reader.read('sts/arc', /Quorum is lost\..*Only a minority.*recover from arc-0/);
+
+    const runbook = await runbookFor(scene, "survivors=arc-0 lost='arc-1 arc-2'");
+    await runbook.follow(1, 2, 3, 4, 5);
+    await reader.read('sts/arc', /Healthy\./);
+    await user.expectNoLoss(3);
+  } finally {
+    await provisioner.end();
+  }
+});
+
 /** The operator recognizes a replaced PVC only if it was created in a later second than the start of the outage. */
 async function afterOutageIsNoticed(raft: RaftCluster): Promise<void> {
   await raft.conditionIs('MembersInSync', { status: 'Unknown' });
@@ -133,16 +154,16 @@ async function loseMajority(scene: Scene, store: Store, raft: RaftCluster): Prom
     reason: 'QuorumLost',
     message: /still have their data, so run: kubectl scale/,
   });
-  await expectFinding(scene, /Cannot determine [^]* Only if they do, run:\n +kubectl scale/, '-o wide');
+  await expectFinding(scene, /Cannot determine [^]* Only if they do, run:\n +kubectl scale/);
   await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
   await expectFinding(scene, /Only a minority/);
   await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /^(?!.*kubectl scale).*Only a minority/ });
 }
 
 /** The plugin queries the pods itself, and knows nothing of the cluster's past. */
-async function expectFinding(scene: Scene, text: RegExp, flags = ''): Promise<void> {
+async function expectFinding(scene: Scene, text: RegExp): Promise<void> {
   const plugin = `${await installPlugin(scene.suite.bed.run.folder('plugin', scene.namespace))}/kubectl-raft`;
-  const status = runAsUser(scene, `COLUMNS=1000 kubectl raft status sts/arc ${flags}`, [plugin]);
+  const status = runAsUser(scene, 'COLUMNS=1000 kubectl raft status sts/arc', [plugin]);
   await expect(status).rejects.toMatchObject({ code: 1, stdout: expect.stringMatching(text) });
 }
 
@@ -156,9 +177,9 @@ async function bootstrap(scene: Scene): Promise<void> {
   await runAsUser(scene, command.replace('etcd-$n', 'arc-$n'));
 }
 
-async function runbookFor(scene: Scene, members: string, raft: RaftCluster): Promise<Runbook> {
-  const settings = `raft=arc statefulset=arc ${members} peer_url=http://POD.arc.${scene.namespace}.svc.cluster.local:2380`;
-  raft.changedByOthers();
+async function runbookFor(scene: Scene, members: string, raft?: RaftCluster): Promise<Runbook> {
+  const settings = `raft=${raft ? 'arc' : ''} statefulset=arc ${members} peer_url=http://POD.arc.${scene.namespace}.svc.cluster.local:2380`;
+  raft?.changedByOthers();
   return new Runbook(scene, page, settings, [await buildEtcdutl(() => undefined)]);
 }
 

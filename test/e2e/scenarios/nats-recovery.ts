@@ -1,39 +1,68 @@
 import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { asNats, type NatsStore } from '../harness/nats-store.ts';
 import { Runbook } from '../harness/runbook.ts';
+import type { Scene } from '../harness/scene.ts';
+import { ScreenUser } from '../harness/screen-user.ts';
+
+const replicated = ['ORDERS', 'KV_carts', 'INVOICES', 'KV_rates'];
 
 export const recoverNats = onNats('2.15', 'manual: recover from one of three servers', async (scene) => {
-  const cli = await buildNatsCli(() => undefined);
   const { store, raft } = await healthyNats(scene, 3);
   scene.skipTimings();
   raft.changedByOthers();
-  // The procedure keeps only what has reached the survivor.
+  await loseMajority(scene, store);
+  await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
+
+  const runbook = await runbookFor(scene, store, "raft=arc lost='arc-1 arc-2'");
+  await runbook.failAt(1, 'nats');
+  await runbook.expectRefused(2);
+  await runbook.follow(1, 2, 3);
+  await raft.settledAs({ voters: ['arc-0'] }, store);
+  raft.expectRemovals([]);
+  await expectWrites(store);
+});
+
+export const recoverNatsAlone = onNats('2.15', 'manual: recover without an operator', async (scene) => {
+  const [store, user] = await Promise.all([scene.store(3).then(asNats), ScreenUser.in(scene)]);
+  await loseMajority(scene, store);
+  await user.read('sts/arc', /Quorum is lost\./);
+
+  const mistyped = await runbookFor(scene, store, "raft= lost='arc-1 nats-2'");
+  await mistyped.expectFailure(1, 'The meta group has no member nats-2.');
+  const runbook = await runbookFor(scene, store, "raft= lost='arc-1 arc-2'");
+  await runbook.follow(1, 2, 3);
+  await store.everyNodeLists(['arc-0']);
+  await user.read('sts/arc', /Voters 1, live 1/);
+  await expectWrites(store);
+});
+
+/** The procedure keeps only what has reached the survivor. */
+async function loseMajority(scene: Scene, store: NatsStore): Promise<void> {
   await store.data.stopWriting();
-  const replicated = ['ORDERS', 'KV_carts', 'INVOICES', 'KV_rates'].map((name) => store.data.stream(name));
   await waitUntil('every message on arc-0', { timeout: 30_000, interval: 250 }, async () => {
-    for (const { name, acknowledged } of replicated)
-      if (((await store.messagesOn('arc-0', name)) ?? 0) < acknowledged) return false;
+    for (const name of replicated)
+      if (((await store.messagesOn('arc-0', name)) ?? 0) < store.data.stream(name).acknowledged) return false;
     return true;
   });
   await store.shrinkTo(1);
-  await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
   await waitUntil(
     'arc-0 to lose its leader',
     { timeout: 60_000 },
     async () => (await store.at('arc-0').leader()) === '',
   );
-
-  const settings = `export raft=arc survivors=arc-0 lost='arc-1 arc-2'; ${store.cliTarget('arc-0')}`;
-  const runbook = new Runbook(scene, 'docs/runbooks/recover-nats.md', settings, [cli]);
-  await runbook.failAt(1, 'nats');
-  await runbook.expectRefused(2);
   scene.removesByHand('arc-1', 'arc-2');
-  await runbook.follow(1, 2, 3);
-  await raft.settledAs({ voters: ['arc-0'] }, store);
-  raft.expectRemovals([]);
-  for (const stream of replicated) {
+}
+
+async function runbookFor(scene: Scene, store: NatsStore, names: string): Promise<Runbook> {
+  const settings = `export survivors=arc-0 ${names}; ${store.cliTarget('arc-0')}`;
+  return new Runbook(scene, 'docs/runbooks/recover-nats.md', settings, [await buildNatsCli(() => undefined)]);
+}
+
+async function expectWrites(store: NatsStore): Promise<void> {
+  for (const stream of replicated.map((name) => store.data.stream(name))) {
     await stream.writeMany(5);
     stream.expectReplicas(1);
   }
-});
+}

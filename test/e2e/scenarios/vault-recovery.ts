@@ -7,17 +7,45 @@ import { nameIn } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { DeletionGuard } from '../harness/deletion-guard.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
-import { Runbook } from '../harness/runbook.ts';
+import { Runbook, runAsUser } from '../harness/runbook.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
-import { asVault, type VaultStore } from '../harness/vault-store.ts';
+import { ScreenUser } from '../harness/screen-user.ts';
+import { asVault, operatorToken, type VaultStore } from '../harness/vault-store.ts';
 
+const page = 'docs/runbooks/recover-vault.md';
 const waitOptions = { timeout: 60_000, interval: 1000 };
 const secrets = Array.from({ length: 100 }, (_, number) => `secret/kept-${number}`);
 
 export const recoverVault = recovery(3, 1, false);
 export const recoverVaultFromTwo = recovery(5, 2, true);
+
+export const recoverVaultAlone = scenario('recovery: the runbook works without an operator', async (scene) => {
+  const [store, user] = await Promise.all([scene.store(3).then(asVault), ScreenUser.in(scene)]);
+  const [target, lost] = [`sts/arc --token-secret=${operatorToken.secret}`, ['arc-1', 'arc-2']];
+  await store.leadBy('arc-0');
+  for (const path of secrets) await store.at('arc-0').call('POST', path, { value: path });
+  await store.stopWriting();
+
+  // The pods return on empty volumes.
+  store.ungraceful();
+  for (const pod of lost) store.keptSealed.add(pod);
+  await runAsUser(scene, 'kubectl delete --wait=false pvc/data-arc-1 pvc/data-arc-2 pod/arc-1 pod/arc-2');
+  await user.read(target, /Quorum is lost\..* Only arc-0 may still have the data\..* recover from arc-0 /);
+
+  const runbook = new Runbook(
+    scene,
+    page,
+    "raft= statefulset=arc survivors=arc-0 lost='arc-1 arc-2' active=http://arc-0.arc-internal:8200",
+  );
+  await runbook.follow(1, 2, 3, 4, 5, 6);
+  store.keptSealed.clear();
+  await runbook.follow(7);
+  await store.everyNodeLists(ids(3));
+  await user.read(target, /Healthy\./);
+  await readFromEach(store, ids(3));
+});
 
 function recovery(replicas: number, surviving: number, setNodeId: boolean): Scenario {
   return scenario(`recovery: the runbook restores ${replicas} voters from ${surviving}`, async (scene) => {
@@ -45,7 +73,7 @@ function recovery(replicas: number, surviving: number, setNodeId: boolean): Scen
     await expectEveryGuard(scene, raft, 'arc-0');
     const settings = `raft=arc statefulset=arc replicas=${replicas} survivors='${survivors.join(' ')}' lost='${lost.join(' ')}'
 active=http://arc-0.arc-internal:8200`;
-    const runbook = new Runbook(scene, 'docs/runbooks/recover-vault.md', settings);
+    const runbook = new Runbook(scene, page, settings);
     await followWithFailures(runbook);
     store.keptSealed.clear();
     await runbook.follow(7);
