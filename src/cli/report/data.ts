@@ -6,7 +6,7 @@ import type { Message } from '../../api/advice/message.ts';
 import { hasCommand, nextStep } from '../../api/advice/ranking.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { sentences, text } from '../../api/advice/text.ts';
-import { allFindings, withLook } from './advice.ts';
+import { allFindings, withLook } from '../diagnosis/all-findings.ts';
 import { isCause, noteOf } from '../diagnosis/findings.ts';
 import type { ReportFinding } from '../diagnosis/findings.ts';
 import type { Report } from '../diagnosis/report.ts';
