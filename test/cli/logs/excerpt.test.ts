@@ -50,6 +50,12 @@ test('an error is found above a usage text or a stack trace', () => {
   expect(excerpt(2, '[ERR] earlier', 'panic: no key', ...noise)?.lines).toEqual(['panic: no key']);
 });
 
+test('the error of a start script is over once the server has logged on', () => {
+  const serving = Array.from({ length: 10 }, () => '[INFO] serving');
+  expect(excerpt(137, 'Error: no peer yet', ...serving)).toMatchObject({ level: 'last' });
+  expect(excerpt(1, ...serving, 'Error: no key', '[INFO] proxy')).toMatchObject({ lines: ['Error: no key'] });
+});
+
 test('a value that continues on further lines is joined', () => {
   expect(excerpt(undefined, '[ERROR] join:', '  error=', '  | Code: 503', '  | sealed')?.lines).toEqual([
     'join: error= Code: 503 sealed',

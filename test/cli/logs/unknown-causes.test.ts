@@ -63,6 +63,12 @@ test('a pod that runs and does not respond has its errors quoted', async () => {
   expect((await printed(storeWith(recording), 'StatefulSet', recording)).screen).toContain(error);
 });
 
+test('the survivor of a majority is not quoted', async () => {
+  const { findings } = await printed(storeWith(denied, 2), 'RaftCluster', denied);
+  const quoted = findings.filter(({ evidence }) => evidence.length > 0);
+  expect(quoted.flatMap(({ subjects }) => subjects)).toEqual(['etcd-1', 'etcd-2']);
+});
+
 test('the log of a failing init container is quoted', async () => {
   const store = storeWith(denied, 0);
   const [failing] = crashed(denied).containerStatuses;

@@ -37,7 +37,9 @@ export async function deadVoters(user: User): Promise<void> {
       .replaceAll('leader  ', 'follower')
       .replaceAll(/3\.\d+\.\d+ +/g, '3.x ')
       .trim();
-  expect(roles(found.stdout)).toBe(roles(shown?.text ?? ''));
+  // This user lacks an optional permission.
+  const [before = '', after] = found.stdout.split(/Could not read the PVCs\.\s[^.]+\.\n/);
+  expect(roles(`${before}${after}`)).toBe(roles(shown?.text ?? ''));
   expect(found).toMatchObject({ code: 1, stderr: '' });
   expect(await node.voters()).toHaveLength(5);
 

@@ -26,6 +26,8 @@ type Level = 'info' | 'warning' | 'error' | 'fatal';
 const maxLines = 3;
 /** A longer line is cut before anything else reads it. */
 const maxLineLength = 8192;
+/** A server may flush some lines of its log after it has printed why it exits. */
+const maxAfterExit = 8;
 /** Milliseconds. A server repeats an error that lasts within this time. */
 const recent = 120_000;
 
@@ -35,7 +37,14 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   const last = all.at(-1);
   if (!last) return undefined;
   const hasExited = exitCode !== undefined;
-  const levelOf = (line: Line) => line.level ?? (readsAsError(line.raw) ? (hasExited ? 'fatal' : 'error') : 'info');
+  // A start script's error is over once the server logs on.
+  const resumed = all.filter(({ level }) => level !== undefined).at(-maxAfterExit);
+  const final = new Set(all.slice(resumed ? all.indexOf(resumed) : 0));
+  const levelOf = (line: Line) => {
+    if (line.level !== undefined) return line.level;
+    if (!final.has(line) || !readsAsError(line.raw)) return 'info';
+    return hasExited ? 'fatal' : 'error';
+  };
   const problems = all.filter((line) => levelOf(line) !== 'info');
   const current = problems.filter(({ time }) => time >= end - recent);
   const candidates = current.length > 0 ? current : problems;

@@ -2,6 +2,7 @@
 import type { Finding } from '../../../api/advice/finding.ts';
 import { isQuotedByRule } from '../../../stores/common/log.ts';
 import { found, inNameOrder, merged } from '../findings.ts';
+import { responds } from '../members.ts';
 import { isHealthy } from '../report.ts';
 import type { Diagnosis } from '../report.ts';
 import type { Subject } from '../subject.ts';
@@ -30,7 +31,7 @@ interface ReadLog extends PodLog {
 export async function checkLogs(diagnosis: Diagnosis, subject: Subject): Promise<Diagnosis> {
   if (isHealthy(diagnosis)) return diagnosis;
   const { snapshot, settings, via } = subject;
-  const { members, findings, namespace } = diagnosis;
+  const { members, findings, namespace, quorum = 0 } = diagnosis;
   const pods = storeContainers(snapshot, settings);
   const failing = pods.filter((each) => isFailing(each, diagnosis, snapshot));
   const [crashed, running] = [failing.filter(({ run }) => run?.exit), failing.filter(({ run }) => !run?.exit)];
@@ -50,7 +51,10 @@ export async function checkLogs(diagnosis: Diagnosis, subject: Subject): Promise
   });
   const unread = merged(inNameOrder(own.flatMap((log) => log.unread.map((each) => [log.pod, each] as const))));
   const advised = withLogAdvice(diagnosis, explained, via);
-  const quoted = errorFindings(own.filter((log) => addsSomething(log, diagnosis)));
+  // Without enough peers, the pods that run only log that the others are down.
+  const lacksPeers = !hasLeader && pods.filter(({ runsSince }) => runsSince !== undefined).length < quorum;
+  const isWaiting = ({ pod }: ReadLog) => lacksPeers && members.some((each) => each.pod === pod && responds(each));
+  const quoted = errorFindings(own.filter((log) => !isWaiting(log) && addsSomething(log, diagnosis)));
   return { ...advised, findings: [...advised.findings, ...quoted, ...unread] };
 }
 
