@@ -43,6 +43,7 @@ export interface ObjectKey {
 export interface Selection {
   readonly namespace?: string | undefined;
   readonly labelSelector?: string | undefined;
+  readonly fieldSelector?: string | undefined;
 }
 
 export interface Page<T = KubeObject> {
@@ -86,8 +87,8 @@ export class KubeClient {
     },
     options?: CallOptions,
   ): Promise<Page<T>> {
-    const { namespace, labelSelector, limit, from } = page;
-    const query = { limit, labelSelector, continue: from };
+    const { namespace, labelSelector, fieldSelector, limit, from } = page;
+    const query = { limit, labelSelector, fieldSelector, continue: from };
     const list = await this.#call('GET', resource, { namespace }, { options, query });
     const items = field(received<k8s.List>(list), 'items');
     // Go may encode an empty list as null. A missing `items` field does not show that the list is empty.
@@ -208,14 +209,14 @@ export class KubeClient {
    */
   async watch(
     resource: Resource,
-    { namespace, labelSelector }: Selection,
+    { namespace, labelSelector, fieldSelector }: Selection,
     query: Query,
     signal: AbortSignal,
   ): Promise<AsyncIterable<Uint8Array>> {
     return this.#transport.stream({
       what: `WATCH ${describeTarget(resource, { namespace })}`,
       method: 'GET',
-      path: pathOf(resource, { namespace }, { watch: true, labelSelector, ...query }),
+      path: pathOf(resource, { namespace }, { watch: true, labelSelector, fieldSelector, ...query }),
       timeout: watchTimeout,
       signal,
     });

@@ -1,6 +1,7 @@
 import { deletionGuardOf } from '../check/deletion-guard.ts';
 import { checkDeadMembers } from './dead-members.ts';
 import { checkDeletingPvcs } from './deleting-pvcs.ts';
+import { checkEvents } from './events.ts';
 import { checkLogs } from './logs/logs.ts';
 import { checkLostVolumes } from './lost-volumes.ts';
 import { checkNetwork } from './network/network.ts';
@@ -23,6 +24,7 @@ export const diagnosisChecks: readonly DiagnosisCheck[] = [
   { run: checkOfflineStreams, onlyExplains: true },
   { run: checkSetup },
   { run: checkLostVolumes },
+  { run: checkEvents, onlyExplains: true },
   { run: checkLogs, onlyExplains: true },
   // A fault of the network is the cause only of pods that nothing above explains.
   { run: checkNetwork, onlyExplains: true },

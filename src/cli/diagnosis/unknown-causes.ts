@@ -46,7 +46,10 @@ export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, s
       steps: isLeftToQuorum ? [] : [whyItFails(pod, run.log)],
     };
   };
-  return { ...diagnosis, findings: ranked(diagnosis.findings.map(judged)) };
+  // Beside a known cause, a running pod's old or harmless line is only noise.
+  const isNoise = ({ cause, subjects }: Finding) =>
+    cause === 'NoErrorLogged' && subjects.every((pod) => !runs.get(pod)?.exit && (explainsAll || isExplained(pod)));
+  return { ...diagnosis, findings: ranked(diagnosis.findings.filter((each) => !isNoise(each)).map(judged)) };
 }
 
 function isOnQuorum({ source }: Finding): boolean {

@@ -50,13 +50,21 @@ export function adviceOf(report: Report): Advice {
     remarks: statesOf(remarks, false),
     step: source && (preambleOf(source, true) === '' ? labelled(source, action) : action),
     noStep: unadvised.find((finding) => finding.source !== 'Remark' && finding.noStep !== undefined)?.noStep,
-    hasLaterSteps: source !== undefined && hasOtherCommands(source),
+    hasLaterSteps: findings.some((finding) => continues(finding, source) && hasOtherCommands(finding)),
     isComplete:
       // The settings of a RaftCluster are always left out.
       report.operation === undefined &&
       (!report.findings.some(isCause) || report.criticalDomain === undefined) &&
       !findings.some(hasOtherCommands),
   };
+}
+
+/** The repairs that may fit an unknown cause are with the finding on its member. */
+function continues(finding: Finding, source: Finding | undefined): boolean {
+  const repairs = finding.steps.some(({ risk }) => risk !== 'Reads');
+  const isOnSamePod =
+    source?.cause === 'CauseUnknown' && finding.subjects.some((each) => source.subjects.includes(each));
+  return finding === source || (repairs && isOnSamePod);
 }
 
 /** How many causes have to be read before the step of `source`. A look at a pod is safe without any. */

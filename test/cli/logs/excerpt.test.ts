@@ -56,6 +56,13 @@ test('the error of a start script is over once the server has logged on', () => 
   expect(excerpt(1, ...serving, 'Error: no key', '[INFO] proxy')).toMatchObject({ lines: ['Error: no key'] });
 });
 
+test('an error of several lines is one, and a panic is not repeated', () => {
+  const lines = ['error parsing seal: request failed', '', 'Code: 403. Errors:', '\t* bad token', '[INFO] proxy'];
+  expect(excerpt(1, ...lines)?.lines).toEqual(['error parsing seal: request failed Code: 403. Errors: * bad token']);
+  const panic = ['{"level":"panic","msg":"no db","error":"not found"}', 'panic: no db', 'goroutine 1 [running]:'];
+  expect(excerpt(2, ...panic)?.lines).toEqual(['no db: not found']);
+});
+
 test('a value that continues on further lines is joined', () => {
   expect(excerpt(undefined, '[ERROR] join:', '  error=', '  | Code: 503', '  | sealed')?.lines).toEqual([
     'join: error= Code: 503 sealed',

@@ -30,6 +30,7 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
   test('the replacement leaves the screen, and stays in the report with its condition', async () => {
     const { screen, findings } = await printed(storeWith(denied), kind, denied);
     expect(screen).not.toMatch(/replace|lost its volume/);
+    expect(screen).toContain('For the next steps, add -o wide.');
     expect(findings.flatMap(({ steps }) => steps)).toContainEqual(
       expect.objectContaining({ kind: 'ReplaceMember', condition: expect.stringContaining('log') }),
     );

@@ -19,6 +19,7 @@ export const rules = {
   secrets: { apiGroups: [''], resources: ['secrets', 'configmaps'], verbs: ['get'] },
   services: { apiGroups: [''], resources: ['services'], verbs: ['get'] },
   networkPolicies: { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: ['list'] },
+  events: { apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['list'] },
   raftClusters: { apiGroups: ['raftcluster.dev'], resources: ['raftclusters'], verbs: ['get'] },
 } as const;
 

@@ -71,9 +71,14 @@ function statusOf({ spec, status }: Pod, adminPort: number): k8s.ContainerStatus
   return listAt(status, 'containerStatuses').find((each) => at(each, 'name') === store?.name);
 }
 
-/** It has crashed, or runs and does not work. If no member responds, a Ready pod may only be out of the plugin's reach. */
-export function isFailing({ name, run }: StoreContainer, { members }: Diagnosis, { pods }: Snapshot): boolean {
+/** It has crashed, or runs and does not work. If no pod responds, a Ready pod may only be out of the plugin's reach. */
+export function isFailing(
+  { name, run }: StoreContainer,
+  { members, findings }: Diagnosis,
+  { pods }: Snapshot,
+): boolean {
   const member = members.find(({ pod }) => pod === name);
   if (member?.state === 'live') return run !== undefined && member.replicaProblem !== undefined;
-  return run !== undefined && (run.exit !== undefined || pods.get(name)?.ready !== true || members.some(responds));
+  const isReached = members.some(responds) || findings.some(({ source }) => source === 'StoreAlarm');
+  return run !== undefined && (run.exit !== undefined || pods.get(name)?.ready !== true || isReached);
 }

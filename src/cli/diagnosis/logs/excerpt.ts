@@ -24,6 +24,7 @@ export interface Line {
 type Level = 'info' | 'warning' | 'error' | 'fatal';
 
 const maxLines = 3;
+const maxContinuations = 4;
 /** A longer line is cut before anything else reads it. */
 const maxLineLength = 8192;
 /** A server may flush some lines of its log after it has printed why it exits. */
@@ -33,7 +34,7 @@ const recent = 120_000;
 
 /** The newest lines of the highest level, or else the last line. Undefined for an empty log. */
 export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
-  const all = linesOf(log);
+  const all = withContinuations(linesOf(log));
   const last = all.at(-1);
   if (!last) return undefined;
   const hasExited = exitCode !== undefined;
@@ -58,9 +59,15 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   const groups = [...Map.groupBy(newestFirst, ({ words }) => shapeOf(words)).values()];
   // A server warns once about its settings, and repeatedly about what it cannot do.
   const repeated = level === 'warning' && !hasExited ? groups.filter(({ length }) => length > 1) : [];
-  const distinct = (repeated.length > 0 ? repeated : groups).flatMap(([line]) => line ?? []);
+  const newest = (repeated.length > 0 ? repeated : groups).flatMap(([line]) => line ?? []);
+  const distinct = newest.filter((line) => !newest.some((other) => other !== line && extendsLine(other, line)));
   const staleSince = current.length > 0 ? undefined : formatTime(distinct[0]?.time ?? end);
   return { level, lines: distinct.slice(0, maxLines).toReversed(), staleSince };
+}
+
+/** As a logged panic does the shorter one that the runtime prints. */
+function extendsLine(longer: Line, shorter: Line): boolean {
+  return shapeOf(longer.words).startsWith(`${shapeOf(shorter.words)}:`);
 }
 
 /** Equal for lines that differ only in counts, addresses, ordinals and IDs. */
@@ -83,6 +90,25 @@ function linesOf(log: string): readonly Line[] {
     else if (previous.raw.length < maxLineLength) previous.raw += ` ${raw.replace(/^ +\|?/, '').trim()}`;
   }
   return entries.map((entry) => ({ ...entry, ...(fromJson(entry.raw) ?? fromText(entry.raw)) }));
+}
+
+/** An error that a process prints past its logger can take several lines. A stack trace or a usage text ends it. */
+function withContinuations(lines: readonly Line[]): readonly Line[] {
+  const joined: Line[] = [];
+  let left = 0;
+  for (const line of lines) {
+    const previous = joined.at(-1);
+    const isPlain = line.level === undefined;
+    if (!isPlain || /^(?:goroutine \d|usage\b|\[signal )/i.test(line.raw)) left = 0;
+    if (left > 0 && previous) {
+      joined[joined.length - 1] = { ...previous, words: `${previous.words} ${line.words.trim()}` };
+      left--;
+    } else {
+      joined.push(line);
+      left = isPlain && readsAsError(line.raw) ? maxContinuations : 0;
+    }
+  }
+  return joined;
 }
 
 /** Other fields can hold arguments, keys and values. */

@@ -1,0 +1,61 @@
+/** Only an event says why a StatefulSet cannot create a pod, or why a kubelet cannot start one. */
+import type { Finding } from '../../api/advice/finding.ts';
+import { evidence, text } from '../../api/advice/text.ts';
+import type * as k8s from '../../kube/models.ts';
+import { events } from '../../kube/resource.ts';
+import { desiredPodsOf } from '../../membership/model/observation.ts';
+import { parseTime } from '../../ports/wall-time.ts';
+import { textAt } from '../kube/api.ts';
+import { found, merged } from './findings.ts';
+import { fitToShow } from './logs/masking.ts';
+import { podFailures } from './pod-failure.ts';
+import { isHealthy } from './report.ts';
+import type { Diagnosis } from './report.ts';
+import type { Subject } from './subject.ts';
+import { optionalRead } from './unread.ts';
+
+/** Milliseconds. The StatefulSet controller retries at least every 1,000 s. */
+const recent = 1_200_000;
+const maxLength = 300;
+/** The pod's status says the same, or the event only follows from the failure. */
+const redundant: ReadonlySet<string | undefined> = new Set(['BackOff', 'Failed', 'FailedScheduling', 'Unhealthy']);
+
+/** Sends no request unless a pod is missing, or is down and has no log. */
+export async function checkEvents(diagnosis: Diagnosis, { session, snapshot, settings }: Subject): Promise<Diagnosis> {
+  const { namespace, sets, pods } = snapshot;
+  const failures = podFailures(snapshot, settings);
+  const suspects = [...sets.values()].flatMap((set) => {
+    const desired = desiredPodsOf(set);
+    const isIncomplete = desired.some((name) => !pods.has(name));
+    const unstarted = desired.filter((name) => {
+      const failure = failures.get(name);
+      return failure !== undefined && failure.details?.kind !== 'ShowContainerLog';
+    });
+    return [
+      ...(isIncomplete ? [{ label: `StatefulSet ${set.name}`, name: set.name, uid: set.uid, isPod: false }] : []),
+      ...unstarted.map((name) => ({ label: name, name, uid: pods.get(name)?.uid, isPod: true })),
+    ];
+  });
+  if (suspects.length === 0 || isHealthy(diagnosis)) return diagnosis;
+  const warnings = session.api.list(events, { namespace, fieldSelector: 'type=Warning' });
+  const { value = [], unread } = await optionalRead('the events', warnings);
+  const current = value
+    .filter((event) => timeOf(event) >= session.clock.now().wall - recent && !redundant.has(textAt(event, 'reason')))
+    .toSorted((a, b) => timeOf(b) - timeOf(a));
+  const reported = suspects.flatMap(({ label, name, uid, isPod }) => {
+    const event = current.find((each) => textAt(each, 'regarding', 'uid') === uid);
+    return event ? [[label, findingOn(name, isPod, event)] as const] : [];
+  });
+  return { ...diagnosis, findings: [...diagnosis.findings, ...merged(reported), ...unread] };
+}
+
+function findingOn(name: string, isPod: boolean, event: k8s.Event): Finding {
+  const words = evidence('an event', fitToShow(textAt(event, 'note') ?? '', [], maxLength));
+  return found('Container', isPod ? 'PodNotStarted' : 'PodsNotCreated', text`Kubernetes reports: ${words}.`, name);
+}
+
+/** When it was last seen, in wall time. The built-in controllers still write the fields of the core API. */
+function timeOf(event: k8s.Event): number {
+  const last = textAt(event, 'series', 'lastObservedTime') ?? textAt(event, 'deprecatedLastTimestamp');
+  return parseTime(last ?? textAt(event, 'eventTime') ?? '') ?? 0;
+}
