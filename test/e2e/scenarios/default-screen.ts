@@ -44,10 +44,13 @@ export const natsDirectoryDeleted = onNats(
   },
 );
 
+/** The test bed names only the members of its first StatefulSet. */
+const oldIds = ['old-0', 'old-1'].map(peerIdOf);
+
 export const natsSetDeleted = onNats('2.15', 'screen: the voters of a deleted StatefulSet', async (scene) => {
   const [store, user] = await Promise.all([scene.store(3).then(asNats), ScreenUser.in(scene)]);
   const old = await scene.store(2, { name: 'old', nats: { joins: 'arc', dataOn: 0 } });
-  await store.everyNodeLists([...ids(3), ...['old-0', 'old-1'].map(peerIdOf)]);
+  await store.everyNodeLists([...ids(3), ...oldIds]);
   await store.leadBy('arc-0');
   old.ungraceful();
   await old.delete('Background');
@@ -66,6 +69,6 @@ export const natsSetDeleted = onNats('2.15', 'screen: the voters of a deleted St
   const [leaveObserve = ''] = /kubectl patch .*/.exec(await user.run(...commands)) ?? [];
   await user.run(leaveObserve);
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  expect(scene.deletions.map(({ member }) => member).toSorted()).toEqual(['old-0', 'old-1']);
+  expect(scene.deletions.map(({ member }) => member).toSorted()).toEqual(oldIds.toSorted());
   scene.expectDeletes(scene.deletions.map(({ member }) => ({ member })));
 });

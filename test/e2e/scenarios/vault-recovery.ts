@@ -28,10 +28,13 @@ export const recoverVaultAlone = scenario('recovery: the runbook works without a
   for (const path of secrets) await store.at('arc-0').call('POST', path, { value: path });
   await store.stopWriting();
 
-  // The pods return on empty volumes.
+  // The pods return on empty volumes. One that still found an active node would begin to join, and report itself as sealed.
   store.ungraceful();
   for (const pod of lost) store.keptSealed.add(pod);
-  await runAsUser(scene, 'kubectl delete --wait=false pvc/data-arc-1 pvc/data-arc-2 pod/arc-1 pod/arc-2');
+  await store.scaleTo(1);
+  await user.read(target, /no connection to an active node/);
+  await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
+  await store.scaleTo(3);
   await user.read(target, /Quorum is lost\..* Only arc-0 may still have the data\..* recover from arc-0 /);
 
   const runbook = new Runbook(
