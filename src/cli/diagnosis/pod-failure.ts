@@ -6,6 +6,7 @@ import { step } from '../../api/advice/step.ts';
 import type { CommandKind, OtherCommand } from '../../api/advice/command.ts';
 import type { Step } from '../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../api/advice/text.ts';
+import { someOf } from '../../api/text.ts';
 import { withFailing } from '../../controller/observe/failing-container.ts';
 import type * as k8s from '../../kube/models.ts';
 import { containerCause, memoryLimitStep } from '../../membership/diagnose/pods/not-running.ts';
@@ -53,7 +54,7 @@ export function podFailure(read: Pod | undefined, settings: Settings): PodFailur
   const describe = { kind: 'DescribePod', namespace, pods: [name] } satisfies OtherCommand;
   if (notRunning.reason === nodeLost)
     return { cause: `Node ${node} is not Ready.`, details: describe, isVolumeUnreachable: true };
-  if (terminating) return { cause: 'The pod is terminating.' };
+  if (terminating) return { cause: sentences('The pod is terminating.', describeFinalizers(pod)) };
   const phase = at(status, 'phase');
   if (phase === 'Failed' || phase === 'Succeeded') {
     const ended = phase === 'Failed' ? 'failed' : 'ended';
@@ -68,6 +69,12 @@ export function podFailure(read: Pod | undefined, settings: Settings): PodFailur
   const { cause, details = describe } = containerFailure(failing, pod);
   const crash = failing.state === 'exited' ? undefined : containerCause(failing);
   return { cause, details, crash, container: failing.name };
+}
+
+/** Within its grace period, a finalizer holds nothing up. */
+function describeFinalizers({ finalizers = [], graceEndsAt = Infinity, readAt }: Pod): Message | undefined {
+  if (finalizers.length === 0 || readAt < graceEndsAt) return undefined;
+  return text`Its grace period is over, and these finalizers hold it: ${evidence('the pod', someOf(finalizers))}.`;
 }
 
 /** The scheduler has no reason but its words. A node that is only full or cordoned may be the one with the volume. */

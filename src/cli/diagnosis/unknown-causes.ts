@@ -32,7 +32,9 @@ export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, s
   const judged = (finding: ReportFinding): ReportFinding => {
     const [pod = ''] = finding.subjects;
     const run = runs.get(pod);
-    const failsAlone = run?.exit ? !explainsAll : finding.cause === 'ErrorsLogged' && cutOff.has(pod);
+    // A pod that has not responded since its start may wait for something, which a restart would not change.
+    const isSilent = diagnosis.findings.some(({ cause, subjects }) => cause === 'PodSilent' && subjects.includes(pod));
+    const failsAlone = run?.exit ? !explainsAll : cutOff.has(pod) && (finding.cause === 'ErrorsLogged' || isSilent);
     if (finding.source !== 'Log' || !run || !failsAlone) return finding;
     if (finding.subjects.every(isExplained)) return run.exit ? { ...finding, source: 'Container' } : finding;
     const state = sentences('The cause is unknown.', finding.state);

@@ -11,6 +11,7 @@ import type { Api } from './api.ts';
 export interface Pod extends CachedPod {
   readonly spec: k8s.PodSpec | undefined;
   readonly status?: k8s.PodStatus | undefined;
+  readonly finalizers?: readonly string[] | undefined;
   readonly hasNeverRun: boolean;
   /** In wall milliseconds. */
   readonly readAt: number;
@@ -35,6 +36,7 @@ export async function listPods(api: Api, namespace: string): Promise<Snapshot['p
         ...projectPod(object, isDataOnPvc),
         spec: field(object, 'spec'),
         status: field(object, 'status'),
+        finalizers: object.metadata.finalizers,
         phase: phaseOf(object),
         readAt: api.now,
         hasNeverRun: hasNeverRun(field(object, 'status')),

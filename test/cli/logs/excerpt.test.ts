@@ -41,6 +41,12 @@ test('a recent warning says more than an old error, which is dated', () => {
   });
 });
 
+test('the last line says more than an old warning', () => {
+  expect(excerpt(undefined, at(3600, '[WRN] weak hash'), '[INF] waiting for a lock')?.lines).toEqual([
+    'waiting for a lock',
+  ]);
+});
+
 test('a warning that repeats hides one from the start', () => {
   expect(excerpt(undefined, '[WRN] weak hash', '[WRN] no route', '[WRN] no route')?.lines).toEqual(['no route']);
 });

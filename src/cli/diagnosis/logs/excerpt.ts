@@ -48,7 +48,7 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   };
   const problems = all.filter((line) => levelOf(line) !== 'info');
   const current = problems.filter(({ time }) => time >= end - recent);
-  const candidates = current.length > 0 ? current : problems;
+  const candidates = current.length > 0 ? current : problems.filter((line) => levelOf(line) !== 'warning');
   const level = (['fatal', 'error', 'warning'] as const).find((each) =>
     candidates.some((line) => levelOf(line) === each),
   );

@@ -21,7 +21,10 @@ export async function unmountedPvcFindings(
   subject: Subject,
 ): Promise<readonly Finding[]> {
   const { withoutData }: Store = stores[type];
-  const withPvcs = pods.filter((each) => hasPvc(each) && !hasSetting(each.pod.spec, withoutData));
+  const keepsData = ({ pod }: ServerPod) =>
+    !hasSetting(pod.spec, withoutData) &&
+    subject.inspection?.context.raft.newest.get(pod.name)?.result.kind !== 'notClustered';
+  const withPvcs = pods.filter((each) => hasPvc(each) && keepsData(each));
   const paths = await Promise.all(withPvcs.map(async (each) => volatilePath(type, each, subject)));
   const affected = withPvcs.flatMap(({ set, pod }, index) => {
     const path = paths[index];

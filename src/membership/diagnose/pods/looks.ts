@@ -55,7 +55,7 @@ function stateOf(pod: string, context: Context): PodState {
 /** The step for any pod for which nothing better is known. The plugin uses it too. */
 export function lookAt(pod: string, state: PodState, namespace: string): Step {
   if (state === 'unstarted')
-    return step({ kind: 'LookAtEvents', namespace, pods: [pod] }, { lead: `To see why ${pod} has not started, run` });
+    return step({ kind: 'LookAtEvents', namespace, pods: [pod] }, { lead: `To see why ${pod} does not run, run` });
   return state === 'started'
     ? step({ kind: 'LookAtPod', namespace, pods: [pod] }, { lead: `To see what ${pod} reports, run` })
     : step(
