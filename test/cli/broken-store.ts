@@ -4,7 +4,7 @@ import type { Inspection } from '../../src/cli/inspect/inspect.ts';
 import { textAt } from '../../src/cli/kube/api.ts';
 import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
 import type { Pod, Snapshot } from '../../src/cli/kube/snapshot.ts';
-import { withVerdict } from '../../src/cli/diagnosis/diagnose-store.ts';
+import { withVerdict } from '../../src/cli/diagnosis/checks/diagnose-store.ts';
 import { diagnosisFromPods } from '../../src/cli/diagnosis/from-pods.ts';
 import { diagnosisFromRaftCluster } from '../../src/cli/diagnosis/from-raft-cluster.ts';
 import type { Report } from '../../src/cli/diagnosis/report.ts';

@@ -4,7 +4,7 @@ import { raftClusterSpec, raftClusterStatus } from '../../src/api/raftcluster.ts
 import { snapshotOf } from '../../src/cli/kube/snapshot.ts';
 import { dataOf } from '../../src/cli/report/data.ts';
 import type { ReportData } from '../../src/cli/report/data.ts';
-import { withVerdict } from '../../src/cli/diagnosis/diagnose-store.ts';
+import { withVerdict } from '../../src/cli/diagnosis/checks/diagnose-store.ts';
 import { diagnosisFromRaftCluster } from '../../src/cli/diagnosis/from-raft-cluster.ts';
 import { reportText } from '../../src/cli/report/text.ts';
 import { projectPod, projectSet } from '../../src/controller/cache/projections.ts';

@@ -7,7 +7,7 @@ import { inspectNamed } from '../../src/cli/inspect/inspect.ts';
 import type { Session } from '../../src/cli/kube/session.ts';
 import { diagnosisFromPods } from '../../src/cli/diagnosis/from-pods.ts';
 import type { Subject } from '../../src/cli/diagnosis/subject.ts';
-import { checkReplacements } from '../../src/cli/diagnosis/replacements.ts';
+import { checkReplacements } from '../../src/cli/diagnosis/checks/replacements.ts';
 import { drop, markDeleted, store } from './replace/world/api-server.ts';
 import type { Setup } from './replace/world/state.ts';
 import { pause, World } from './replace/world/world.ts';

@@ -18,7 +18,7 @@ import { inspectNamed } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { withEverySet } from '../diagnosis/access-advice.ts';
 import { notesOf } from '../report/data.ts';
-import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
 import { automaticAdvice } from '../diagnosis/nats-setup.ts';
 import type { Report } from '../diagnosis/report.ts';
 import { tokenCommands } from '../diagnosis/vault-setup.ts';

@@ -13,7 +13,7 @@ import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { notesOf } from '../report/data.ts';
-import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
 import { firstPoll } from '../operation/first-poll.ts';
 import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
 import { leasesOf, requireFree } from '../operation/lease.ts';

@@ -16,7 +16,7 @@ import type { Line } from '../io/terminal.ts';
 import { dataOf } from '../report/data.ts';
 import { found, isCause, noteOf, orNoStep } from '../diagnosis/findings.ts';
 import { cachedReads } from '../kube/cached-reads.ts';
-import { diagnoseStore, withVerdict } from '../diagnosis/diagnose-store.ts';
+import { diagnoseStore, withVerdict } from '../diagnosis/checks/diagnose-store.ts';
 import type { Subject } from '../diagnosis/subject.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../diagnosis/report.ts';

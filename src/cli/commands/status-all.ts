@@ -10,7 +10,7 @@ import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { dataOf } from '../report/data.ts';
 import { cachedReads } from '../kube/cached-reads.ts';
-import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
 import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../diagnosis/report.ts';

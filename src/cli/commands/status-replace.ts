@@ -10,7 +10,7 @@ import type { Replacement } from '../replace/plan/preview.ts';
 import { readSubject } from '../replace/read/subject.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
 import { dataOf } from '../report/data.ts';
-import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
 
 export interface PreviewFlags extends StoreFlags {
   readonly replace?: string;

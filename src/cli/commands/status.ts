@@ -11,7 +11,7 @@ import { CommandError, worstOf } from '../io/outcome.ts';
 import type { Verdict } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { dataOf } from '../report/data.ts';
-import { diagnoseStore } from '../diagnosis/diagnose-store.ts';
+import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
 import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { reportText } from '../report/text.ts';

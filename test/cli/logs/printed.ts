@@ -4,7 +4,7 @@ import { expect } from '@jest/globals';
 import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
 import type { LogTail } from '../../../src/cli/kube/api.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
-import { withVerdict } from '../../../src/cli/diagnosis/diagnose-store.ts';
+import { withVerdict } from '../../../src/cli/diagnosis/checks/diagnose-store.ts';
 import type { Subject } from '../../../src/cli/diagnosis/subject.ts';
 import { checkLogs } from '../../../src/cli/diagnosis/logs/logs.ts';
 import { dataOf } from '../../../src/cli/report/data.ts';
@@ -17,8 +17,8 @@ import { recorded } from '../../stores/logs/recordings.ts';
 import type { Recording } from '../../stores/logs/recordings.ts';
 import { BrokenStore } from '../broken-store.ts';
 import { screen } from '../screen.ts';
-import { checkLostVolumes } from '../../../src/cli/diagnosis/lost-volumes.ts';
-import { checkUnknownCauses } from '../../../src/cli/diagnosis/unknown-causes.ts';
+import { checkLostVolumes } from '../../../src/cli/diagnosis/checks/lost-volumes.ts';
+import { checkUnknownCauses } from '../../../src/cli/diagnosis/checks/unknown-causes.ts';
 
 type Kind = Parameters<BrokenStore['reportOn']>[0];
 

@@ -1,15 +1,15 @@
-import { deletionGuardOf } from '../check/deletion-guard.ts';
-import { checkDeadMembers } from './dead-members.ts';
-import { checkDeletingPvcs } from './deleting-pvcs.ts';
+import { deletionGuardOf } from '../../check/deletion-guard.ts';
+import { checkDeadMembers } from '../dead-members.ts';
+import { checkDeletingPvcs } from '../deleting-pvcs.ts';
 import { checkEvents } from './events.ts';
-import { checkLogs } from './logs/logs.ts';
+import { checkLogs } from '../logs/logs.ts';
 import { checkLostVolumes } from './lost-volumes.ts';
-import { checkNetwork } from './network/network.ts';
-import { checkOfflineStreams } from './offline-streams.ts';
+import { checkNetwork } from '../network/network.ts';
+import { checkOfflineStreams } from '../offline-streams.ts';
 import { checkReplacements } from './replacements.ts';
-import type { Diagnosis } from './report.ts';
-import { checkSetup } from './setup/setup.ts';
-import type { Subject } from './subject.ts';
+import type { Diagnosis } from '../report.ts';
+import { checkSetup } from '../setup/setup.ts';
+import type { Subject } from '../subject.ts';
 import { checkUnknownCauses } from './unknown-causes.ts';
 import { checkWaiting } from './waiting.ts';
 

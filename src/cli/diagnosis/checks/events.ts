@@ -1,18 +1,18 @@
 /** Only an event says why a StatefulSet cannot create a pod, or why a kubelet cannot start one. */
-import type { Finding } from '../../api/advice/finding.ts';
-import { evidence, text } from '../../api/advice/text.ts';
-import type * as k8s from '../../kube/models.ts';
-import { events } from '../../kube/resource.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
-import { parseTime } from '../../ports/wall-time.ts';
-import { textAt } from '../kube/api.ts';
-import { found, merged } from './findings.ts';
-import { fitToShow } from './logs/masking.ts';
-import { podFailures } from './pod-failure.ts';
-import { isHealthy } from './report.ts';
-import type { Diagnosis } from './report.ts';
-import type { Subject } from './subject.ts';
-import { optionalRead } from './unread.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import { evidence, text } from '../../../api/advice/text.ts';
+import type * as k8s from '../../../kube/models.ts';
+import { events } from '../../../kube/resource.ts';
+import { desiredPodsOf } from '../../../membership/model/observation.ts';
+import { parseTime } from '../../../ports/wall-time.ts';
+import { textAt } from '../../kube/api.ts';
+import { found, merged } from '../findings.ts';
+import { fitToShow } from '../logs/masking.ts';
+import { podFailures } from '../pod-failure.ts';
+import { isHealthy } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
+import type { Subject } from '../subject.ts';
+import { optionalRead } from '../unread.ts';
 
 /** Milliseconds. The StatefulSet controller retries at least every 1,000 s. */
 const recent = 1_200_000;

@@ -1,24 +1,24 @@
 /** A replacement that no run continues. The store can look healthy meanwhile. */
-import { ranked } from '../../api/advice/ranking.ts';
-import { sentences } from '../../api/advice/text.ts';
-import { waitKinds } from '../../api/deadlines.ts';
-import { continueOrAbort, describeHold, describeLearner } from '../../api/advice/replacement.ts';
-import { stores } from '../../api/stores.ts';
-import type { CachedSet } from '../../controller/cache/projections.ts';
-import { desiredPodsOf } from '../../membership/model/observation.ts';
-import { ordinalIn } from '../../membership/views/responses.ts';
-import type { Session } from '../kube/session.ts';
-import type { Pod, Snapshot } from '../kube/snapshot.ts';
-import { OperationLease } from '../operation/lease.ts';
-import { findPod, isHeld } from '../replace/hold.ts';
-import { parseRecords, recordLifetime } from '../replace/record.ts';
-import type { ReplacementRecord } from '../replace/record.ts';
-import { inOrder } from '../replace/request.ts';
-import { found, withVia } from './findings.ts';
-import { isHealthy } from './report.ts';
-import type { Diagnosis } from './report.ts';
-import { optionalRead } from './unread.ts';
-import type { Subject } from './subject.ts';
+import { ranked } from '../../../api/advice/ranking.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import { waitKinds } from '../../../api/deadlines.ts';
+import { continueOrAbort, describeHold, describeLearner } from '../../../api/advice/replacement.ts';
+import { stores } from '../../../api/stores.ts';
+import type { CachedSet } from '../../../controller/cache/projections.ts';
+import { desiredPodsOf } from '../../../membership/model/observation.ts';
+import { ordinalIn } from '../../../membership/views/responses.ts';
+import type { Session } from '../../kube/session.ts';
+import type { Pod, Snapshot } from '../../kube/snapshot.ts';
+import { OperationLease } from '../../operation/lease.ts';
+import { findPod, isHeld } from '../../replace/hold.ts';
+import { parseRecords, recordLifetime } from '../../replace/record.ts';
+import type { ReplacementRecord } from '../../replace/record.ts';
+import { inOrder } from '../../replace/request.ts';
+import { found, withVia } from '../findings.ts';
+import { isHealthy } from '../report.ts';
+import type { Diagnosis } from '../report.ts';
+import { optionalRead } from '../unread.ts';
+import type { Subject } from '../subject.ts';
 
 interface Unfinished {
   readonly pod: string;

@@ -1,14 +1,14 @@
 /** Says so if nothing explains a pod's failure, and puts its log and a step that reads before any guess. */
-import type { Finding } from '../../api/advice/finding.ts';
-import { hasCommand, nextStep, ranked } from '../../api/advice/ranking.ts';
-import { sentences } from '../../api/advice/text.ts';
-import { storeContainers } from './logs/containers.ts';
-import type { ReportFinding } from './findings.ts';
-import { cutOffPods, explanations } from './network/cut-off.ts';
-import { peersOf } from './network/peers.ts';
-import { whyItFails } from './pod-failure.ts';
-import type { Diagnosis } from './report.ts';
-import type { Subject } from './subject.ts';
+import type { Finding } from '../../../api/advice/finding.ts';
+import { hasCommand, nextStep, ranked } from '../../../api/advice/ranking.ts';
+import { sentences } from '../../../api/advice/text.ts';
+import { storeContainers } from '../logs/containers.ts';
+import type { ReportFinding } from '../findings.ts';
+import { cutOffPods, explanations } from '../network/cut-off.ts';
+import { peersOf } from '../network/peers.ts';
+import { whyItFails } from '../pod-failure.ts';
+import type { Diagnosis } from '../report.ts';
+import type { Subject } from '../subject.ts';
 
 /** These say that a pod is down, and not why. */
 const crashes: ReadonlySet<string> = new Set(['PodDown', 'PodNotRunning', 'MayHaveLostDisk']);

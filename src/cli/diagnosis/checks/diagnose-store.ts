@@ -1,23 +1,23 @@
 /** The one way to a report, so that every command reaches the same verdict on a store. */
-import { ranked } from '../../api/advice/ranking.ts';
-import { settingsOf } from '../../membership/model/settings.ts';
-import { managesAny, raftClustersNear } from '../discover/raft-clusters.ts';
-import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
-import { worstOf } from '../io/outcome.ts';
-import { storeArgumentsOf } from '../io/repeated-flags.ts';
-import { viaRaftCluster, viaStatefulSets } from '../io/steps.ts';
-import { cachedReads } from '../kube/cached-reads.ts';
-import type { Session } from '../kube/session.ts';
-import { withEverySet } from './access-advice.ts';
+import { ranked } from '../../../api/advice/ranking.ts';
+import { settingsOf } from '../../../membership/model/settings.ts';
+import { managesAny, raftClustersNear } from '../../discover/raft-clusters.ts';
+import { withRecordedDifferences } from '../../inspect/lasting-copies.ts';
+import { worstOf } from '../../io/outcome.ts';
+import { storeArgumentsOf } from '../../io/repeated-flags.ts';
+import { viaRaftCluster, viaStatefulSets } from '../../io/steps.ts';
+import { cachedReads } from '../../kube/cached-reads.ts';
+import type { Session } from '../../kube/session.ts';
+import { withEverySet } from '../access-advice.ts';
 import { diagnosisChecks } from './checks.ts';
-import { diagnosisFromPods } from './from-pods.ts';
-import { diagnosisFromRaftCluster } from './from-raft-cluster.ts';
-import { readRaftCluster } from './stored-cluster.ts';
-import type { StoredCluster } from './stored-cluster.ts';
-import { operationOf } from './operation.ts';
-import type { Diagnosis, Report } from './report.ts';
-import { optionalRead } from './unread.ts';
-import type { QueriedStore, Source, Subject } from './subject.ts';
+import { diagnosisFromPods } from '../from-pods.ts';
+import { diagnosisFromRaftCluster } from '../from-raft-cluster.ts';
+import { readRaftCluster } from '../stored-cluster.ts';
+import type { StoredCluster } from '../stored-cluster.ts';
+import { operationOf } from '../operation.ts';
+import type { Diagnosis, Report } from '../report.ts';
+import { optionalRead } from '../unread.ts';
+import type { QueriedStore, Source, Subject } from '../subject.ts';
 
 interface Options {
   /** Skips the checks that only explain the verdict. */

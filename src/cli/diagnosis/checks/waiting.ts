@@ -1,11 +1,11 @@
 /** What waits for the disruption guard. A refused eviction leaves no trace, so a drain is recognized by its node. */
-import { someOf } from '../../api/text.ts';
-import { nodes } from '../../kube/resource.ts';
-import { at, listAt, textAt } from '../kube/api.ts';
-import type { Api } from '../kube/api.ts';
-import { ifPermitted } from './unread.ts';
-import type { Subject } from './subject.ts';
-import type { Diagnosis } from './report.ts';
+import { someOf } from '../../../api/text.ts';
+import { nodes } from '../../../kube/resource.ts';
+import { at, listAt, textAt } from '../../kube/api.ts';
+import type { Api } from '../../kube/api.ts';
+import { ifPermitted } from '../unread.ts';
+import type { Subject } from '../subject.ts';
+import type { Diagnosis } from '../report.ts';
 
 /** Node autoscalers set these instead of cordoning. */
 const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted']);

@@ -1,6 +1,6 @@
-import { podFailures } from './pod-failure.ts';
-import type { Diagnosis } from './report.ts';
-import type { Subject } from './subject.ts';
+import { podFailures } from '../pod-failure.ts';
+import type { Diagnosis } from '../report.ts';
+import type { Subject } from '../subject.ts';
 
 /** Where Kubernetes shows that a pod cannot get to its volume, the advice to replace its member is no guess. */
 export function checkLostVolumes(diagnosis: Diagnosis, { snapshot, settings }: Subject): Diagnosis {
