@@ -31,7 +31,7 @@ test('takes the newest three distinct lines of the highest level, in their order
 });
 
 test('a recent warning says more than an old error, which is dated', () => {
-  expect(excerpt(undefined, at(3600, '[ERR] old'), '[WRN] new')).toMatchObject({
+  expect(excerpt(undefined, at(3600, '[ERR] old'), '[WRN] new', '[WRN] new')).toMatchObject({
     lines: ['new'],
     staleSince: undefined,
   });
@@ -41,10 +41,8 @@ test('a recent warning says more than an old error, which is dated', () => {
   });
 });
 
-test('the last line says more than an old warning', () => {
-  expect(excerpt(undefined, at(3600, '[WRN] weak hash'), '[INF] waiting for a lock')?.lines).toEqual([
-    'waiting for a lock',
-  ]);
+test('the last line says more than a warning from the start', () => {
+  expect(excerpt(undefined, '[WRN] weak hash', '[INF] waiting for a lock')?.lines).toEqual(['waiting for a lock']);
 });
 
 test('a warning that repeats hides one from the start', () => {

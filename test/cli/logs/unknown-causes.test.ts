@@ -60,7 +60,7 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
 
 test('a pod that runs and does not respond has its errors quoted', async () => {
   const error = 'tls: failed to verify certificate: x509: certificate is valid for etcd, not etcd-2';
-  const recording = logging(undefined, { level: 'warn', msg: 'rejected connection', error });
+  const recording = logging(undefined, ...[1, 2].map(() => ({ level: 'warn', msg: 'rejected connection', error })));
   expect((await printed(storeWith(recording), 'StatefulSet', recording)).screen).toContain(error);
 });
 

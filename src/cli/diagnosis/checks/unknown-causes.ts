@@ -4,6 +4,7 @@ import { hasCommand, nextStep, ranked } from '../../../api/advice/ranking.ts';
 import { sentences } from '../../../api/advice/text.ts';
 import { storeContainers } from '../logs/containers.ts';
 import type { ReportFinding } from '../findings.ts';
+import { responds } from '../members.ts';
 import { cutOffPods, explanations } from '../network/cut-off.ts';
 import { peersOf } from '../network/peers.ts';
 import { whyItFails } from '../pod-failure.ts';
@@ -19,39 +20,46 @@ export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, s
   if (!first) return diagnosis;
   const runs = new Map(storeContainers(snapshot, settings).map(({ name, run }) => [name, run]));
   const cutOff = cutOffPods(diagnosis, peersOf(diagnosis, snapshot).pods, session.clock.now().wall);
-  const known = explanations(diagnosis).filter(({ cause }) => !crashes.has(cause));
-  // A probe may kill the pods of a store that has lost its quorum for a known cause.
-  const explainsAll = known.some((finding) => isOnQuorum(finding) && finding.subjects.length === 0);
-  const isExplained = (pod: string) => {
-    const member = diagnosis.members.find((each) => each.pod === pod)?.name;
-    return known.some(({ subjects }: Finding) => subjects.some((each) => each === pod || each === member));
-  };
-  // Such a step comes with warnings about the volumes.
-  const { steps: ofQuorum = [] } = nextStep(diagnosis.findings.filter(isOnQuorum)) ?? {};
-  const isLeftToQuorum = ofQuorum.some(hasCommand) && ofQuorum.every(({ risk }) => risk === 'Reads');
-  const judged = (finding: ReportFinding): ReportFinding => {
+  const isLeftToQuorum = hasReadingStepOnQuorum(diagnosis);
+  const findings = diagnosis.findings.flatMap((finding): ReportFinding | [] => {
     const [pod = ''] = finding.subjects;
     const run = runs.get(pod);
-    // A pod that has not responded since its start may wait for something, which a restart would not change.
-    const isSilent = diagnosis.findings.some(({ cause, subjects }) => cause === 'PodSilent' && subjects.includes(pod));
-    const failsAlone = run?.exit ? !explainsAll : cutOff.has(pod) && (finding.cause === 'ErrorsLogged' || isSilent);
-    if (finding.source !== 'Log' || !run || !failsAlone) return finding;
-    if (finding.subjects.every(isExplained)) return run.exit ? { ...finding, source: 'Container' } : finding;
-    const state = sentences('The cause is unknown.', finding.state);
-    // The screen must have room for that step, so only one log ranks before it.
-    const source = isLeftToQuorum && finding !== first ? 'Log' : 'Container';
-    return {
-      ...finding,
-      source,
-      cause: 'CauseUnknown',
-      state,
-      steps: isLeftToQuorum ? [] : [whyItFails(pod, run.log)],
-    };
-  };
-  // Beside a known cause, a running pod's old or harmless line is only noise.
-  const isNoise = ({ cause, subjects }: Finding) =>
-    cause === 'NoErrorLogged' && subjects.every((pod) => !runs.get(pod)?.exit && (explainsAll || isExplained(pod)));
-  return { ...diagnosis, findings: ranked(diagnosis.findings.filter((each) => !isNoise(each)).map(judged)) };
+    if (finding.source !== 'Log' || !run) return finding;
+    const explanation = explanationOf(finding, diagnosis);
+    if (explanation === 'pod' && run.exit) return { ...finding, source: 'Container' };
+    // Beside a known cause, a running pod's old or harmless line is only noise.
+    if (explanation !== undefined) return finding.cause === 'NoErrorLogged' && !run.exit ? [] : finding;
+    if (!run.exit && !runsInVain(finding, diagnosis, cutOff)) return finding;
+    const unknown = { ...finding, cause: 'CauseUnknown', state: sentences('The cause is unknown.', finding.state) };
+    if (!isLeftToQuorum) return { ...unknown, source: 'Container', steps: [whyItFails(pod, run.log)] };
+    // The screen must have room for the step on quorum, so only one log ranks before it.
+    return finding === first ? { ...unknown, source: 'Container' } : unknown;
+  });
+  return { ...diagnosis, findings: ranked(findings) };
+}
+
+/** What has a known cause: the whole store, whose pods a probe may then kill, or each of these pods. */
+function explanationOf({ subjects: pods }: Finding, diagnosis: Diagnosis): 'store' | 'pod' | undefined {
+  const known = explanations(diagnosis).filter(({ source, cause }) => !crashes.has(cause) && source !== 'StoreAlarm');
+  if (known.some((finding) => isOnQuorum(finding) && finding.subjects.length === 0)) return 'store';
+  const explained = new Set(known.flatMap(({ subjects }) => subjects));
+  const memberIn = (pod: string) => diagnosis.members.find((member) => member.pod === pod)?.name ?? pod;
+  return pods.every((pod) => explained.has(pod) || explained.has(memberIn(pod))) ? 'pod' : undefined;
+}
+
+/** Whether the log of a running pod is the best that is known of its failure. */
+function runsInVain(log: Finding, { findings, members }: Diagnosis, cutOff: ReadonlySet<string>): boolean {
+  const [pod = ''] = log.subjects;
+  const failsRequests = findings.some(({ source }) => source === 'StoreAlarm') && !members.some(responds);
+  if (log.cause === 'ErrorsLogged') return cutOff.has(pod) || failsRequests;
+  // A pod that has not responded since its start may wait for something, which a restart would not change.
+  return cutOff.has(pod) && findings.some(({ cause, subjects }) => cause === 'PodSilent' && subjects.includes(pod));
+}
+
+/** Such a step shows a log too, and comes with warnings about the volumes. */
+function hasReadingStepOnQuorum({ findings }: Diagnosis): boolean {
+  const { steps = [] } = nextStep(findings.filter(isOnQuorum)) ?? {};
+  return steps.some(hasCommand) && steps.every(({ risk }) => risk === 'Reads');
 }
 
 function isOnQuorum({ source }: Finding): boolean {

@@ -46,7 +46,11 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
     if (!final.has(line) || !readsAsError(line.raw)) return 'info';
     return hasExited ? 'fatal' : 'error';
   };
-  const problems = all.filter((line) => levelOf(line) !== 'info');
+  const counts = Map.groupBy(all, ({ words }) => shapeOf(words));
+  // A server warns once about its settings, and repeatedly about what it cannot do.
+  const isHarmless = (line: Line) =>
+    levelOf(line) === 'warning' && !hasExited && counts.get(shapeOf(line.words))?.length === 1;
+  const problems = all.filter((line) => levelOf(line) !== 'info' && !isHarmless(line));
   const current = problems.filter(({ time }) => time >= end - recent);
   const candidates = current.length > 0 ? current : problems.filter((line) => levelOf(line) !== 'warning');
   const level = (['fatal', 'error', 'warning'] as const).find((each) =>
@@ -57,9 +61,7 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   if (level === undefined || isLastWord) return { level: 'last', lines: [last], staleSince: undefined };
   const newestFirst = candidates.filter((line) => levelOf(line) === level).toReversed();
   const groups = [...Map.groupBy(newestFirst, ({ words }) => shapeOf(words)).values()];
-  // A server warns once about its settings, and repeatedly about what it cannot do.
-  const repeated = level === 'warning' && !hasExited ? groups.filter(({ length }) => length > 1) : [];
-  const newest = (repeated.length > 0 ? repeated : groups).flatMap(([line]) => line ?? []);
+  const newest = groups.flatMap(([line]) => line ?? []);
   const distinct = newest.filter((line) => !newest.some((other) => other !== line && extendsLine(other, line)));
   const staleSince = current.length > 0 ? undefined : formatTime(distinct[0]?.time ?? end);
   return { level, lines: distinct.slice(0, maxLines).toReversed(), staleSince };
