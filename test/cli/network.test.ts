@@ -33,6 +33,7 @@ interface Given {
   /** Seconds since the containers started. */
   readonly age?: number;
   readonly policyAge?: number;
+  readonly logs?: Readonly<Record<string, string>>;
 }
 
 /** Three etcd pods that run, are not Ready and have no leader. */
@@ -179,6 +180,16 @@ test('live peers say nothing about a policy that selects only the other pod', as
   const pods = [following(1), following(2), silent];
   const { named } = await reportOn({ policies: [{ ...denyAll, podSelector }], policyAge: 600, pods });
   expect(named).toEqual(['Network PolicyBlocksPeers']);
+});
+
+test.each([
+  ['the best that is known', {}, 'Container CauseUnknown'],
+  ['secondary while too few pods run', { 1: pending, 2: pending }, 'Log ErrorsLogged'],
+])('the errors of a pod that runs and does not join are %s', async (_, podStatuses, expected) => {
+  const logs = { 'db-0': `${new Date(new ManualClock().now().wall).toISOString()} [ERROR] bad certificate\n` };
+  const { findings } = await reportOn({ pods: [silent, leaderless(2), leaderless(3)], podStatuses, logs });
+  const quoting = findings.filter(({ message }) => message.includes('bad certificate'));
+  expect(quoting.map(({ source, cause }) => `${source} ${cause}`)).toEqual([expected]);
 });
 
 test('the step names its Service', async () => {

@@ -2,7 +2,7 @@
 import type { Finding } from '../../../api/advice/finding.ts';
 import { hasCommand, nextStep, ranked } from '../../../api/advice/ranking.ts';
 import { sentences } from '../../../api/advice/text.ts';
-import { storeContainers } from '../logs/containers.ts';
+import { lacksPeers, storeContainers } from '../logs/containers.ts';
 import type { ReportFinding } from '../findings.ts';
 import { responds } from '../members.ts';
 import { cutOffPods, explanations } from '../network/cut-off.ts';
@@ -18,7 +18,8 @@ const crashes: ReadonlySet<string> = new Set(['PodDown', 'PodNotRunning', 'MayHa
 export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, session }: Subject): Diagnosis {
   const first = diagnosis.findings.find(({ source }) => source === 'Log');
   if (!first) return diagnosis;
-  const runs = new Map(storeContainers(snapshot, settings).map(({ name, run }) => [name, run]));
+  const containers = storeContainers(snapshot, settings);
+  const runs = new Map(containers.map(({ name, run }) => [name, run]));
   const cutOff = cutOffPods(diagnosis, peersOf(diagnosis, snapshot).pods, session.clock.now().wall);
   const isLeftToQuorum = hasReadingStepOnQuorum(diagnosis);
   const findings = diagnosis.findings.flatMap((finding): ReportFinding | [] => {
@@ -29,7 +30,7 @@ export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, s
     if (explanation === 'pod' && run.exit) return { ...finding, source: 'Container' };
     // Beside a known cause, a running pod's old or harmless line is only noise.
     if (explanation !== undefined) return finding.cause === 'NoErrorLogged' && !run.exit ? [] : finding;
-    if (!run.exit && !runsInVain(finding, diagnosis, cutOff)) return finding;
+    if (!run.exit && (lacksPeers(containers, diagnosis) || !runsInVain(finding, diagnosis, cutOff))) return finding;
     const unknown = { ...finding, cause: 'CauseUnknown', state: sentences('The cause is unknown.', finding.state) };
     if (!isLeftToQuorum) return { ...unknown, source: 'Container', steps: [whyItFails(pod, run.log)] };
     // The screen must have room for the step on quorum, so only one log ranks before it.

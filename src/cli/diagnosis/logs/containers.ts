@@ -4,6 +4,7 @@ import { storeAmong } from '../../../controller/observe/failing-container.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import type { Settings } from '../../../membership/model/settings.ts';
+import { quorumOf } from '../../../membership/views/quorum.ts';
 import { parseTime } from '../../../ports/wall-time.ts';
 import { at, listAt, textAt } from '../../kube/api.ts';
 import type { Pod, Snapshot } from '../../kube/snapshot.ts';
@@ -81,4 +82,13 @@ export function isFailing(
   if (member?.state === 'live') return run !== undefined && member.replicaProblem !== undefined;
   const isReached = members.some(responds) || findings.some(({ source }) => source === 'StoreAlarm');
   return run !== undefined && (run.exit !== undefined || pods.get(name)?.ready !== true || isReached);
+}
+
+/** Too few pods run to elect a leader, so those that do log only that the others are down. */
+export function lacksPeers(
+  pods: readonly StoreContainer[],
+  { members, quorum = quorumOf(pods.length) }: Diagnosis,
+): boolean {
+  const running = pods.filter(({ runsSince }) => runsSince !== undefined);
+  return running.length < quorum && !members.some(({ role }) => role === 'leader');
 }

@@ -9,7 +9,7 @@ import type { Subject } from '../subject.ts';
 import { optionalRead } from '../unread.ts';
 import { withLogAdvice } from './advice.ts';
 import type { Explained } from './advice.ts';
-import { isFailing, storeContainers } from './containers.ts';
+import { isFailing, lacksPeers, storeContainers } from './containers.ts';
 import type { ContainerRun, StoreContainer } from './containers.ts';
 import { errorFindings } from './errors.ts';
 import type { PodLog } from './errors.ts';
@@ -31,7 +31,7 @@ interface ReadLog extends PodLog {
 export async function checkLogs(diagnosis: Diagnosis, subject: Subject): Promise<Diagnosis> {
   if (isHealthy(diagnosis)) return diagnosis;
   const { snapshot, settings, via } = subject;
-  const { members, findings, namespace, quorum = 0 } = diagnosis;
+  const { members, findings, namespace } = diagnosis;
   const pods = storeContainers(snapshot, settings);
   const failing = pods.filter((each) => isFailing(each, diagnosis, snapshot));
   const [crashed, running] = [failing.filter(({ run }) => run?.exit), failing.filter(({ run }) => !run?.exit)];
@@ -51,9 +51,8 @@ export async function checkLogs(diagnosis: Diagnosis, subject: Subject): Promise
   });
   const unread = merged(inNameOrder(own.flatMap((log) => log.unread.map((each) => [log.pod, each] as const))));
   const advised = withLogAdvice(diagnosis, explained, via);
-  // Without enough peers, the pods that run only log that the others are down.
-  const lacksPeers = !hasLeader && pods.filter(({ runsSince }) => runsSince !== undefined).length < quorum;
-  const isWaiting = ({ pod }: ReadLog) => lacksPeers && members.some((each) => each.pod === pod && responds(each));
+  const isWaiting = ({ pod }: ReadLog) =>
+    lacksPeers(pods, diagnosis) && members.some((each) => each.pod === pod && responds(each));
   const quoted = errorFindings(own.filter((log) => !isWaiting(log) && addsSomething(log, diagnosis)));
   return { ...advised, findings: [...advised.findings, ...quoted, ...unread] };
 }
