@@ -95,7 +95,7 @@ export class Connector {
   }
 
   #socketOptions(): buildConnector.BuildOptions {
-    // undici has no ping timeout for HTTP/2: one black-holed connection would fail every later request.
+    // HTTP/1.1 only (docs/development/decisions/0001): the pools count one request for each connection.
     return { allowH2: false, timeout: this.options.connectTimeout, keepAlive: true, keepAliveInitialDelay: probeAfter };
   }
 

@@ -28,7 +28,6 @@ export class KubeConnection {
   readonly #headers: Readonly<Record<string, string>>;
 
   constructor(access: KubeAccess) {
-    // HTTP/2 has no dead-connection timeout in undici: a black-holed connection would block every later request.
     this.#pool = new Pool(access.server, {
       allowH2: false,
       connections: 32,
