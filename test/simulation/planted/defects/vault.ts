@@ -68,8 +68,8 @@ export const vaultDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/views/no-leader.ts',
-        find: '...sealed, ...removed, ...withoutLeader]',
-        replace: '...removed, ...withoutLeader]',
+        find: '...sealed, ...removed, ...empty, ...withoutLeader]',
+        replace: '...removed, ...empty, ...withoutLeader]',
       },
     ],
     likely: 'v5',
