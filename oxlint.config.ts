@@ -252,7 +252,7 @@ export default {
       ['src/command.ts', 'src/operator.ts', 'src/options.ts', 'src/main.ts'],
       { regex: '/cli/', message: 'The kubectl plugin is not part of the operator.' },
       { regex: '/policies/', message: 'The admission policies run in the API server.' },
-      onlyPackages(['zod', 'node:util'], 'Wiring works through src/ports, src/kube and src/telemetry.'),
+      onlyPackages(['zod', 'node:util', 'node:vm'], 'Wiring works through src/ports, src/kube and src/telemetry.'),
     ),
   ],
 } satisfies OxlintConfig;

@@ -20,6 +20,8 @@ const catchUp = ['--no-optimize-for-size', '--heap-growing-percent=100', '--no-p
 
 /** The process is catching up while its event loop is busy for over this share of the time. */
 const busyShare = 0.5;
+/** Milliseconds for which a busy or a calm time must last to count. A batch of polls can fill one period. */
+const lasting = 5 * period;
 /** The share of the memory limit that a doubled heap may fill. */
 const usableShare = 0.8;
 
@@ -30,6 +32,8 @@ export interface HeapInputs {
   readonly memoryLimit: number;
   readonly memoryUsage: () => Pick<NodeJS.MemoryUsage, 'rss' | 'heapUsed'>;
   readonly setFlag?: (flag: string) => void;
+  /** Starts a full garbage collection. */
+  readonly collect: () => void;
 }
 
 /**
@@ -42,22 +46,30 @@ export interface HeapInputs {
  * threshold of 40%. With 1,000 it uses no more CPU, and 5 MB less memory.
  *
  * A start or a mass failure promotes objects much faster, and full collections then took a fifth of the CPU. So while the
- * process is busy, the heap may double between two of them, if the memory limit has room for that.
+ * process is busy, the heap may double between two of them, if the memory limit has room for that. V8 keeps that
+ * threshold until its next full collection, which can be minutes away, so one is started when the process has calmed down.
  */
 export function fitHeap(clock: Clock, inputs: HeapInputs): void {
-  const { clusters, memoryLimit, memoryUsage, setFlag = setFlagsFromString } = inputs;
+  const { clusters, memoryLimit, memoryUsage, setFlag = setFlagsFromString, collect } = inputs;
   const hasRoomToDouble = (): boolean => {
     const { rss, heapUsed } = memoryUsage();
     return rss + heapUsed <= usableShare * memoryLimit;
   };
   always.forEach((flag) => setFlag(flag));
   let flags: readonly string[] = [];
+  let [doubledFor, calmFor] = [0, 0];
   const adjust = (isBusy: boolean): void => {
     const count = clusters() ?? veryMany;
     const usual = count > veryMany ? saveMoreTime : count > many ? saveTime : saveMemory;
     const desired = isBusy && usual !== saveMemory && hasRoomToDouble() ? catchUp : usual;
     if (desired !== flags) desired.forEach((flag) => setFlag(flag));
     flags = desired;
+    if (desired === catchUp) [doubledFor, calmFor] = [doubledFor + period, 0];
+    else calmFor += period;
+    if (calmFor === lasting) {
+      if (doubledFor >= lasting) collect();
+      doubledFor = 0;
+    }
     const [since, busyBefore] = [clock.now().monotonic, clock.busyTime()];
     clock.after(period, () => adjust(clock.busyTime() - busyBefore > busyShare * (clock.now().monotonic - since)));
   };

@@ -1,3 +1,4 @@
+import { measureMemory } from 'node:vm';
 import manifest from '../package.json' with { type: 'json' };
 import { describeBuild, ownBuild } from './api/version.ts';
 import { fitHeap } from './heap.ts';
@@ -82,6 +83,7 @@ async function main(): Promise<void> {
     clusters: () => operator.size(),
     memoryLimit: memoryLimit ?? defaultLimit,
     memoryUsage: () => process.memoryUsage(),
+    collect: collectIncrementally,
   });
   const onFault = (error: unknown): void => log.error({ error }, 'Internal error while serving an HTTP request');
   const loop = new EventLoopWatch(clock);
@@ -149,3 +151,12 @@ main().catch((error: unknown) => {
   process.stderr.write(`raftcluster-operator: ${error instanceof Error ? error.message : String(error)}\n`);
   process.exit(1);
 });
+
+/** A measurement starts a full collection, which needs no V8 flag and does not stop the process for its whole duration. */
+function collectIncrementally(): void {
+  // Node.js would print to stderr, which is not our log, that the function is experimental.
+  const emitWarning = process.emitWarning.bind(process);
+  process.emitWarning = () => {};
+  measureMemory({ execution: 'eager' }).catch(() => {});
+  process.emitWarning = emitWarning;
+}

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { fitHeap } from '../src/heap.ts';
 import { ManualClock } from './kube/manual-clock.ts';
 
-const ampleMemory = { memoryLimit: 1000, memoryUsage: () => ({ rss: 100, heapUsed: 10 }) };
+const ampleMemory = { memoryLimit: 1000, memoryUsage: () => ({ rss: 100, heapUsed: 10 }), collect: () => {} };
 
 test('V8 is tuned for memory with few RaftClusters, and for speed with many or an unknown number', async () => {
   const clock = new ManualClock();
@@ -39,7 +39,7 @@ test.each([
   clock.busyTime = () => busy * Math.min(clock.now().monotonic, busyUntil);
   fitHeap(clock, {
     clusters: () => clusters,
-    memoryLimit: 1000,
+    ...ampleMemory,
     memoryUsage: () => ({ rss, heapUsed: 200 }),
     setFlag: (flag) => void flags.push(flag),
   });
@@ -48,6 +48,21 @@ test.each([
   expect(growth()).toBe(`--heap-growing-percent=${percent}`);
   await clock.advance(1000);
   expect(growth()).toBe(usual);
+});
+
+test.each([
+  ['a long busy time', 10_000, 1],
+  ['a moment', 2000, 0],
+])('after %s, the heap is collected only if it may have doubled', async (_, duration, expected) => {
+  const clock = new ManualClock();
+  const busyUntil = clock.now().monotonic + duration;
+  clock.busyTime = () => Math.min(clock.now().monotonic, busyUntil);
+  let collections = 0;
+  fitHeap(clock, { clusters: () => 1000, ...ampleMemory, setFlag: () => {}, collect: () => collections++ });
+  await clock.advance(duration + 3000);
+  expect(collections).toBe(0);
+  await clock.advance(60_000);
+  expect(collections).toBe(expected);
 });
 
 test('this Node.js knows each of these flags', () => {
