@@ -8,6 +8,8 @@ const longestBackoff = 60_000;
 
 /** After this many urgent keys in a row, a normal key is dispatched. */
 const maxUrgentInRow = 3;
+/** After this many normal keys in a row, one of the backlog is dispatched. A first poll costs as much as many rechecks. */
+const maxNormalInRow = 16;
 
 /**
  * At most this many keys are processed at once, not counting those running for over `recentFor` milliseconds. When the
@@ -32,7 +34,7 @@ export const queueLabels = { name: 'raftcluster', controller: 'raftcluster' } as
 /**
  * A work queue like client-go's: a key is queued at most once, and processed by one worker at a time. A key that is
  * added during processing is requeued afterwards. If a key is due at several times, the earliest applies. Urgent keys
- * do not wait behind thousands of others.
+ * do not wait behind thousands of others, and no key waits behind the backlog of a start.
  */
 export class WorkQueue {
   readonly #clock: Clock;
@@ -42,6 +44,7 @@ export class WorkQueue {
   /** Queued keys and keys being processed, each with the time at which it entered that state. */
   readonly #urgent = new Map<string, number>();
   readonly #waiting = new Map<string, number>();
+  readonly #backlog = new Map<string, number>();
   readonly #processing = new Map<string, number>();
   /** Keys that count towards `maxRecent`, each with the timer that reviews that. */
   readonly #recent = new Map<string, Timer>();
@@ -53,6 +56,7 @@ export class WorkQueue {
   readonly #failures = new Map<string, number>();
   readonly #workers: ((key: string | undefined) => void)[] = [];
   #urgentInRow = 0;
+  #normalInRow = 0;
   #closed = false;
 
   constructor(clock: Clock, random: Random, metrics: Metrics, isUrgent: (key: string) => boolean = () => false) {
@@ -65,10 +69,17 @@ export class WorkQueue {
   /** Queues the key now, and cancels its scheduled time. The worker schedules the next one. */
   add(key: string): void {
     if (this.#closed || this.#urgent.has(key)) return;
-    const since = this.#waiting.get(key);
+    const since = this.#waiting.get(key) ?? this.#backlog.get(key);
     if (since !== undefined) return this.#prioritize(key, since);
     if (this.#processing.has(key)) this.#dirty.add(key);
     else this.#enqueue(key);
+  }
+
+  /** As `add`, but behind the keys that become due later. Otherwise a start would delay the second polls until its end. */
+  addToBacklog(key: string): void {
+    const isKnown = [this.#urgent, this.#waiting, this.#backlog, this.#processing].some((keys) => keys.has(key));
+    if (isKnown || this.#closed) this.add(key);
+    else this.#enqueue(key, this.#backlog);
   }
 
   /** Cancels the key's scheduled time, unless it is urgent. The caller must add the key later. */
@@ -101,12 +112,12 @@ export class WorkQueue {
 
   /** The number of queued keys. */
   get depth(): number {
-    return this.#urgent.size + this.#waiting.size;
+    return this.#urgent.size + this.#waiting.size + this.#backlog.size;
   }
 
   /** Whether the key is about to be processed, or processing has just begun. */
   isImminent(key: string): boolean {
-    const queuedAt = this.#urgent.get(key) ?? this.#waiting.get(key) ?? -Infinity;
+    const queuedAt = this.#urgent.get(key) ?? this.#waiting.get(key) ?? this.#backlog.get(key) ?? -Infinity;
     const since = this.#processing.get(key) ?? -Infinity;
     return this.#now() < Math.max(queuedAt + soon, since + brief);
   }
@@ -124,6 +135,7 @@ export class WorkQueue {
     this.#timers.clear();
     this.#urgent.clear();
     this.#waiting.clear();
+    this.#backlog.clear();
     for (const worker of this.#workers.splice(0)) worker(undefined);
   }
 
@@ -143,9 +155,9 @@ export class WorkQueue {
     this.#timers.delete(key);
   }
 
-  #enqueue(key: string): void {
+  #enqueue(key: string, usual = this.#waiting): void {
     this.#cancelTimer(key);
-    (this.#isUrgent(key) ? this.#urgent : this.#waiting).set(key, this.#now());
+    (this.#isUrgent(key) ? this.#urgent : usual).set(key, this.#now());
     this.#metrics.count('workqueue_adds_total', queueLabels);
     this.#dispatch();
   }
@@ -157,6 +169,7 @@ export class WorkQueue {
   }
 
   #prioritize(key: string, since: number): void {
+    if (this.#backlog.delete(key)) this.#waiting.set(key, since);
     if (!this.#isUrgent(key)) return;
     this.#waiting.delete(key);
     this.#urgent.set(key, since);
@@ -174,6 +187,7 @@ export class WorkQueue {
     const [[key, since] = ['', 0]] = queue;
     queue.delete(key);
     this.#urgentInRow = queue === this.#urgent ? this.#urgentInRow + 1 : 0;
+    if (queue !== this.#urgent) this.#normalInRow = queue === this.#waiting ? this.#normalInRow + 1 : 0;
     if (queue === this.#urgent) this.#recentUrgent.add(key);
     this.#processing.set(key, this.#now());
     this.#holdSlot(key, this.#now() + longestRecent);
@@ -202,11 +216,13 @@ export class WorkQueue {
    * most `brief` for that.
    */
   #nextQueue(): Map<string, number> | undefined {
-    const [since = Infinity] = this.#waiting.values();
+    const isBacklogDue = this.#backlog.size > 0 && (this.#waiting.size === 0 || this.#normalInRow >= maxNormalInRow);
+    const normal = isBacklogDue ? this.#backlog : this.#waiting;
+    const [since = Infinity] = normal.values();
     const mayDispatchNormal = this.#recentUrgent.size === 0 || this.#now() >= since + brief;
     if (this.#urgent.size > 0 && (this.#urgentInRow < maxUrgentInRow || since === Infinity || !mayDispatchNormal))
       return this.#urgent;
-    return since < Infinity && mayDispatchNormal ? this.#waiting : undefined;
+    return since < Infinity && mayDispatchNormal ? normal : undefined;
   }
 
   #now(): number {
