@@ -214,7 +214,10 @@ export class Operator {
     const watching = this.#watches.run(this.#controller, stopping);
     const electing = leaseNamespace === undefined ? undefined : this.#elector.run(stopping);
     await Promise.race([this.#watches.synced(), aborted(stopping)]);
-    if (!stopping.aborted) log.info({}, 'Caches are complete');
+    if (!stopping.aborted) {
+      await this.#budgets.prepare(this.#caches.clusters());
+      log.info({}, 'Caches are complete');
+    }
     await this.#controller.run(stopping);
     // The Lease is released immediately, because nothing is sent once the signal has aborted.
     await Promise.all([watching, this.#budgets.stopped(), electing, this.#recorder.flush(flushTimeout)]);

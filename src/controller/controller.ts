@@ -36,10 +36,7 @@ const labels = { controller: 'raftcluster' } as const;
 
 export interface ControllerOptions {
   readonly queue: WorkQueue;
-  readonly reconciler: Pick<
-    Reconciler,
-    'reconcile' | 'closeBudgetOnChange' | 'raiseMinSafeReplicas' | 'startAbsenceTimers'
-  >;
+  readonly reconciler: Pick<Reconciler, 'reconcile' | 'upkeep' | 'raiseMinSafeReplicas' | 'startAbsenceTimers'>;
   readonly waker: Pick<ControllerWaker, 'review' | 'restart'>;
   readonly caches: Caches;
   readonly memories: MemoryStore;
@@ -119,7 +116,10 @@ export class Controller {
     for (const cluster of this.#options.caches.clusters()) {
       this.#closeBudget(cluster);
       if (this.#isSynced) this.#options.waker.review(cluster);
-      this.#enqueue(keyOf(cluster));
+      const key = keyOf(cluster);
+      if (this.#isSynced) this.#options.reconciler.startAbsenceTimers(key);
+      this.#undisturbed.delete(key);
+      this.#queue.addToBacklog(key);
     }
   }
 
@@ -160,11 +160,12 @@ export class Controller {
 
   /** Called when a PodDisruptionBudget or the state of its watch changes. */
   onBudgets(scope: BudgetScope): void {
+    if (!this.#isSynced) return;
     const { namespace, uid } = scope;
     for (const cluster of clustersIn(scope, this.#options.caches)) {
       // Its budget may have been read or loosened only after a pod left. Other budgets in the namespace cannot cause that.
       if (uid !== undefined || namespace === undefined) this.#closeBudget(cluster);
-      this.#enqueue(keyOf(cluster), true, false);
+      if (this.#options.reconciler.upkeep.isNews(cluster, scope)) this.#enqueue(keyOf(cluster), true, false);
     }
   }
 
@@ -207,10 +208,9 @@ export class Controller {
 
   #closeBudget(cluster: CachedCluster): void {
     if (!this.#isSynced || !usesBudgets(cluster)) return;
-    const key = keyOf(cluster);
-    this.#options.reconciler
-      .closeBudgetOnChange(key)
-      .catch((error: unknown) => this.#logFailure(key, 'Closing the budget', error));
+    this.#options.reconciler.upkeep
+      .closeOnChange(cluster)
+      .catch((error: unknown) => this.#logFailure(keyOf(cluster), 'Closing the budget', error));
   }
 
   #notifyMinSafe(namespace: string, sets: readonly string[], pod?: string): void {

@@ -1,4 +1,5 @@
 import type { KubeClient } from '../kube/kube-client.ts';
+import { BudgetUpkeep } from './budgets/budget-upkeep.ts';
 import type { BudgetSource } from './budgets/budget.ts';
 import { BudgetWriter } from './execute/budget-writer.ts';
 import { Evacuator } from './execute/evacuator.ts';
@@ -13,7 +14,7 @@ import { Reconciler } from './reconciler.ts';
 import type { ReconcilerOptions } from './reconciler.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-interface Dependencies extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter' | 'evictor'> {
+interface Dependencies extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter' | 'upkeep' | 'evictor'> {
   readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete' | 'updateScale' | 'evict'>;
   readonly statuses: StatusStore;
   readonly budgets: BudgetSource;
@@ -41,5 +42,6 @@ export function createReconciler(dependencies: Dependencies): Reconciler {
     scaler: new Scaler(dependencies),
     evictor,
   });
-  return new Reconciler({ ...dependencies, remover, executor, budgetWriter, evictor });
+  const upkeep = new BudgetUpkeep({ ...dependencies, budgetWriter });
+  return new Reconciler({ ...dependencies, remover, executor, budgetWriter, upkeep, evictor });
 }

@@ -5,11 +5,8 @@ import type { Environment } from '../membership/assess/build-context.ts';
 import { decide } from '../membership/decide.ts';
 import type { Decision } from '../membership/decide.ts';
 import { intentOf } from '../membership/model/action.ts';
-import type { Intent } from '../membership/model/action.ts';
-import type { BudgetChange } from '../membership/model/budget.ts';
-import type { Moment, Observation } from '../membership/model/observation.ts';
+import type { Moment } from '../membership/model/observation.ts';
 import { pollIntervalOf } from '../membership/model/settings.ts';
-import { closing, closingOnChange } from '../membership/plan/disruption/budget/closed-budget.ts';
 import type { Context } from '../membership/state/context.ts';
 import type { Memory } from '../membership/state/memory.ts';
 import { fenceWindow } from '../membership/state/verify-removal.ts';
@@ -17,7 +14,7 @@ import type { Clock } from '../ports/clock.ts';
 import type { Random } from '../ports/random.ts';
 import type { AdminAccessCache } from './admin/admin-access-cache.ts';
 import type { AdminAccess } from './admin/admin-access.ts';
-import { usesBudgets } from './budgets/budget.ts';
+import type { BudgetUpkeep } from './budgets/budget-upkeep.ts';
 import type { Caches } from './cache/caches.ts';
 import { StaleReadError } from './cache/changes.ts';
 import type { MemoryStore } from './cache/memory-store.ts';
@@ -28,10 +25,12 @@ import type { BudgetWriter } from './execute/budget-writer.ts';
 import type { Evictor } from './execute/evictor.ts';
 import type { Executor } from './execute/executor.ts';
 import type { Remover } from './execute/remover.ts';
-import type { Observer } from './observe/observer.ts';
+import type { CachedState, Observer } from './observe/observer.ts';
 import { Rechecker } from './observe/rechecker.ts';
+import { Shortcuts } from './observe/shortcuts.ts';
+import type { Expected } from './observe/shortcuts.ts';
 import { verifyAbsences } from './observe/verify-absences.ts';
-import { isDue, isFullySuspended, PollSchedule } from './queue/poll-schedule.ts';
+import { isFullySuspended, PollSchedule } from './queue/poll-schedule.ts';
 import { Semaphore } from './queue/semaphore.ts';
 import { raiseMinSafeReplicas } from './report/min-safe-replicas.ts';
 import type { RaiseOptions } from './report/min-safe-replicas.ts';
@@ -61,7 +60,8 @@ export interface ReconcilerOptions {
   readonly statuses: Pick<StatusStore, 'write' | 'amend' | 'forget'>;
   readonly remover: Remover;
   readonly executor: Executor;
-  readonly budgetWriter: BudgetWriter;
+  readonly budgetWriter: Pick<BudgetWriter, 'forget'>;
+  readonly upkeep: BudgetUpkeep;
   readonly evictor: Pick<Evictor, 'review'>;
   readonly clock: Clock;
   readonly random: Random;
@@ -77,13 +77,17 @@ export class Reconciler {
   readonly #confirmations: Semaphore;
   readonly #polls = new PollSchedule();
   readonly #rechecker: Rechecker;
-  /** The writes that `closeBudgetOnChange` has begun, by key. */
-  readonly #closings = new Map<string, Promise<unknown>>();
+  readonly #shortcuts: Shortcuts;
 
   constructor(options: ReconcilerOptions) {
     this.#options = options;
     this.#confirmations = new Semaphore(options.clock, maxConfirmations, fenceWindow);
     this.#rechecker = new Rechecker(options);
+    this.#shortcuts = new Shortcuts({ ...options, inputsOf: (cluster) => this.#inputs(cluster) });
+  }
+
+  get upkeep(): Pick<BudgetUpkeep, 'closeOnChange' | 'isNews'> {
+    return this.#options.upkeep;
   }
 
   /** Throws `KubeError` for failures that a retry may fix, and `StaleReadError` if the state changed meanwhile. */
@@ -112,28 +116,11 @@ export class Reconciler {
    * timers of a suspended RaftCluster start when it is resumed. Returns whether any started.
    */
   startAbsenceTimers(key: string): boolean {
-    const { caches, memories } = this.#options;
-    const [namespace = '', name = ''] = key.split('/');
-    const cluster = caches.cluster(namespace, name);
+    const { memories } = this.#options;
+    const cluster = this.#cached(key);
     if (!cluster || !isReadable(cluster) || isFullySuspended(cluster)) return false;
     const context = this.#cachedContext(cluster, mayBeAbsent);
     return context !== undefined && memories.startAbsenceTimers(cluster, context.memory.absenceTimers);
-  }
-
-  /**
-   * Closes the budget if the caches show that a selected pod is leaving or was replaced. Watch events call this, so it waits
-   * for no debounce, worker or store. A failed write is left to the next reconcile.
-   */
-  async closeBudgetOnChange(key: string): Promise<void> {
-    const { caches, isLeading } = this.#options;
-    const [namespace = '', name = ''] = key.split('/');
-    const cluster = caches.cluster(namespace, name);
-    if (!cluster || !isReadable(cluster) || cluster.metadata.deletionTimestamp !== undefined || !isLeading()) return;
-    const change = !this.#closings.has(key) && this.#budgetChange(cluster, closingOnChange);
-    if (!change) return;
-    const write = this.#tightenBudget(cluster, change).finally(() => this.#closings.delete(key));
-    this.#closings.set(key, write);
-    await write;
   }
 
   /** Runs independently of reconciles. See the function of the same name. */
@@ -142,11 +129,12 @@ export class Reconciler {
   }
 
   #forget(key: string, namespace: string, name: string): ReconcileResult {
-    const { memories, accesses, statuses, remover } = this.#options;
+    const { memories, accesses, statuses, remover, budgetWriter } = this.#options;
     memories.forget(namespace, name);
     accesses.forget(key);
     statuses.forget(key);
     remover.forget(key);
+    budgetWriter.forget(key);
     this.#rechecker.forget(key);
     return noRequeue;
   }
@@ -168,53 +156,48 @@ export class Reconciler {
   }
 
   async #reconcileAsLeader(key: string, before: ReadableCluster, signal: AbortSignal): Promise<ReconcileResult> {
-    const { accesses, observer } = this.#options;
-    const access = await this.#closeBudgetOnError(before, accesses.of(key, before, signal));
+    const { accesses, observer, upkeep } = this.#options;
+    const access = await upkeep.closeOnError(before, accesses.of(key, before, signal));
     const atRest = { cluster: before, access, memory: this.#inputs(before)[0] };
     if (await this.#rechecker.isUnchanged(key, atRest, signal))
       return this.#schedule(before, this.#options.clock.now().monotonic + pollIntervalOf(before.spec));
-    // A decision during an event's write could neither repeat it nor report its failure.
-    await this.#closings.get(key);
-    await this.closeBudgetOnChange(key);
-    const [memory, { monotonic: now }] = this.#inputs(before);
-    const { predictedRemoval } = memory;
-    if (predictedRemoval && isDue(predictedRemoval, before, memory, now)) {
-      // Try only once. If no action follows, the next reconcile takes the usual path and reports the status.
-      this.#remember(before, { memory: { ...memory, predictedRemoval: undefined } });
-      return this.#confirmations.run(async () => this.#confirm(key, before, access, predictedRemoval.intent, signal));
-    }
-    const observed = await this.#closeBudgetOnError(before, observer.cached(before, access, memory, signal));
+    await upkeep.beforeDecision(this.#cached(key) ?? before);
+    const expected = this.#shortcuts.expectedIntent(before, access);
+    if (expected) return this.#confirmations.run(async () => this.#confirm(before, access, expected, signal));
+    const [memory] = this.#inputs(before);
+    const observed = await upkeep.closeOnError(before, observer.cached(before, access, memory, signal));
     if (this.#mustStop(signal)) return noRequeue;
     const { observation, cluster } = observed;
-    this.#reviewCredentials(key, observation);
+    accesses.review(key, observation);
     const inputs = this.#inputs(cluster);
     const decision = this.#remember(cluster, decide(observation, ...inputs));
     if (decision.memory.outlivedPods)
-      await this.#closeBudgetOnError(cluster, verifyAbsences(this.#options, observed, inputs[0], signal));
+      await upkeep.closeOnError(cluster, verifyAbsences(this.#options, observed, inputs[0], signal));
     const { action, budgetChange } = decision;
-    this.#rechecker.begin(key, observed, access, decision);
-    if (!action) return this.#report(cluster, decision, signal);
-    if (budgetChange) await this.#tightenBudget(cluster, budgetChange);
-    return this.#confirmations.run(async () => this.#confirm(key, cluster, access, intentOf(action), signal));
+    if (!action) return this.#reportAndRest(observed, decision, access, signal);
+    if (budgetChange) await upkeep.tighten(cluster, budgetChange);
+    return this.#confirmations.run(async () => this.#confirm(cluster, access, intentOf(action), signal));
   }
 
-  /** Decides again on uncached reads, and executes the action only if it is the same one. */
+  /** Decides on uncached reads, and executes the action only if it is the intended one. */
   async #confirm(
-    key: string,
     cluster: ReadableCluster,
     access: AdminAccess,
-    intent: Intent,
+    intent: Expected,
     signal: AbortSignal,
   ): Promise<ReconcileResult> {
-    const { observer, remover, executor, clock } = this.#options;
+    const { observer, accesses, remover, executor, clock } = this.#options;
+    const key = keyOf(cluster);
     const [memory] = this.#inputs(cluster);
     // The previous removal is over, but its request may still occupy the connection that is needed now.
     remover.abortRequest(key);
     const observed = await observer.fresh(cluster, access, memory, intent, signal);
     if (this.#mustStop(signal)) return noRequeue;
-    this.#reviewCredentials(key, observed.observation);
-    if (await remover.withdrawUnsent(observed.cluster)) return { requeueAt: clock.now().monotonic };
-    const decision = this.#remember(cluster, decide(observed.observation, ...this.#inputs(cluster)));
+    const { observation } = observed;
+    accesses.review(key, observation);
+    const isTooOld = clock.now().monotonic - observation.firstReadAt > (intent.maxAge ?? Infinity);
+    if (isTooOld || (await remover.withdrawUnsent(observed.cluster))) return { requeueAt: clock.now().monotonic };
+    const decision = this.#remember(cluster, decide(observation, ...this.#inputs(cluster)));
     const { action, status } = decision;
     if (!action) return this.#report(observed.cluster, decision, signal);
     const { key: confirmed } = intentOf(action);
@@ -226,48 +209,46 @@ export class Reconciler {
     // Every other action has written the status with its record.
     if (action.kind === 'TransferLeadership' || action.kind === 'Evacuate')
       await this.#report(observed.cluster, decision, signal);
-    return { requeueAt: clock.now().monotonic + verifyAfter };
+    // The API server's response verifies a budget, so the store need not be polled again.
+    const next =
+      action.kind === 'UpdateBudget' &&
+      (await this.#shortcuts.decideAgain(observed, status, { access, signal }, action.to));
+    if (!next || this.#mustStop(signal)) return { requeueAt: clock.now().monotonic + verifyAfter };
+    return this.#reportAndRest(next.observed, this.#remember(cluster, next.decision), access, signal);
   }
 
-  /** While the store cannot be observed, no voter is known to be live. */
-  async #closeBudgetOnError<T>(cluster: CachedCluster, step: Promise<T>): Promise<T> {
-    return step.catch(async (error: unknown) => {
-      const change = this.#options.isLeading() && this.#budgetChange(cluster, closing);
-      if (change) await this.#tightenBudget(cluster, change);
-      throw error;
-    });
-  }
-
-  #budgetChange(cluster: CachedCluster, rule: typeof closingOnChange): BudgetChange | undefined {
-    return usesBudgets(cluster) ? rule(this.#options.observer.withoutPoll(cluster)) : undefined;
-  }
-
-  /** Returns whether the change is stored. */
-  async #tightenBudget(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
-    const [{ refusedBudget }, now] = this.#inputs(cluster);
-    const isPaused = refusedBudget !== undefined && now.monotonic < refusedBudget.until;
-    return !isPaused && this.#options.budgetWriter.tighten(cluster, change);
-  }
-
-  #reviewCredentials(key: string, { readings, mayRemove, placement, replicaPlacement }: Observation): void {
-    const { accesses } = this.#options;
-    const list = replicaPlacement?.kind === 'known' ? replicaPlacement.hidden : replicaPlacement;
-    // Before the readings, which need no credentials there and must not reset the backoff.
-    if (list?.kind === 'unknown' && list.isUnauthorized === true) accesses.markSuspect(key);
-    accesses.recordReadings(key, readings);
-    const isKeyRejected = placement?.kind === 'unknown' && placement.isUnauthorized === true;
-    if (mayRemove === 'forbidden' || isKeyRejected) accesses.markSuspect(key);
+  /** If the new status is that of a store at rest, the same responses may show that the next poll can be a recheck. */
+  async #reportAndRest(
+    observed: CachedState,
+    decision: Decision,
+    access: AdminAccess,
+    signal: AbortSignal,
+  ): Promise<ReconcileResult> {
+    const { cluster } = observed;
+    this.#rechecker.begin(keyOf(cluster), observed, access, decision);
+    const requeueAt = await this.#write(cluster, decision, signal);
+    const next = await this.#shortcuts.decideAtRest(observed, decision, { access, signal });
+    if (next) this.#rechecker.begin(keyOf(cluster), next.observed, access, this.#remember(cluster, next.decision));
+    return this.#schedule(cluster, requeueAt);
   }
 
   async #report(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<ReconcileResult> {
-    const { clock } = this.#options;
+    return this.#schedule(cluster, await this.#write(cluster, decision, signal));
+  }
+
+  /** Tightens the budget and writes the status. Returns when to reconcile again. */
+  async #write(cluster: ReportableCluster, decision: Decision, signal: AbortSignal): Promise<number> {
+    const { clock, upkeep } = this.#options;
     const { status, statusOnceWritten = status, budgetChange, requeueAt } = decision;
-    const isBehind = budgetChange !== undefined && !(await this.#tightenBudget(cluster, budgetChange));
-    await writeReport(this.#options, cluster, isBehind ? status : statusOnceWritten, {
-      timeout: reportTimeout,
-      signal,
-    });
-    return this.#schedule(cluster, isBehind ? Math.min(requeueAt, clock.now().monotonic + tightenRetry) : requeueAt);
+    const isBehind = budgetChange !== undefined && !(await upkeep.tighten(cluster, budgetChange));
+    const options = { timeout: reportTimeout, signal };
+    await writeReport(this.#options, cluster, isBehind ? status : statusOnceWritten, options);
+    return isBehind ? Math.min(requeueAt, clock.now().monotonic + tightenRetry) : requeueAt;
+  }
+
+  #cached(key: string): CachedCluster | undefined {
+    const [namespace = '', name = ''] = key.split('/');
+    return this.#options.caches.cluster(namespace, name);
   }
 
   #schedule(cluster: CachedCluster, requeueAt: number): ReconcileResult {

@@ -68,6 +68,7 @@ export function decide(observation: Observation, known: Memory, now: Moment, env
     exemptPod: guard.exemptPod,
     rolloutWait: guard.rolloutWait,
     refusedBudget: guard.refusedBudget,
+    awaitsBudget: guard.isRollingOut === true || waits.length > 0 || undefined,
     predictedRemoval: predictRemoval(next, context),
   };
   const planned = [scaling?.until, guard.until, ...waits.map((wait) => now.monotonic + Math.ceil(timeLeft(wait, now)))];

@@ -3,7 +3,7 @@ import { delayElapsed, noHeartbeat } from './checks/delay-checks.ts';
 import { removalChecks } from './checks/removal-checks.ts';
 import { intentToRemove } from './model/action.ts';
 import type { Context } from './state/context.ts';
-import type { PredictedRemoval } from './state/memory.ts';
+import type { PredictedRemoval, Unsettled } from './state/memory.ts';
 import type { InFlight } from './state/removal-progress.ts';
 import { isCumulative, longestSilence } from './state/signs-of-life.ts';
 import { silenceTimerOf } from './state/silence-timers.ts';
@@ -48,9 +48,7 @@ export function requeueAt(
     ...(removalProgress.kind === 'inFlight'
       ? [removalProgress.until, now + pacedVerification(removalProgress, now)]
       : []),
-    ...(memory.unsettled === undefined
-      ? []
-      : [now + paced(now - memory.unsettled.since, shortestPause(context), latest)]),
+    ...(memory.unsettled ? [now + pauseFor(memory.unsettled, context)] : []),
     ...nextReports(context),
     now + unservedAt(context) - context.now.wall,
   ];
@@ -65,6 +63,10 @@ export function hasTimer(
 ): boolean {
   const settings = { ...context.settings, pollInterval: Infinity };
   return requeueAt({ ...context, settings }, assessments, planned) < Infinity;
+}
+
+function pauseFor({ since, awaitsPods }: Unsettled, context: Context): number {
+  return awaitsPods ? latest : paced(context.now.monotonic - since, shortestPause(context), latest);
 }
 
 /** A store without a leader, or with a member that is catching up, is busy already. Evacuations make members catch up. */

@@ -11,7 +11,7 @@ export function isAtRest({ facts, memory }: Pick<Context, 'facts' | 'memory'>, s
   const isTrue = (type: string) => conditions?.find((each) => each.type === type)?.status === 'True';
   const open = [pendingRemovals, dataCheck, memory.unsettled, waits, memory.refusedBudget];
   return (
-    facts.isSteady === true &&
+    (facts.isSteady === true || facts.isSteady === 'samePoll') &&
     isTrue('Ready') &&
     !isTrue('Reconciling') &&
     !isTrue('Stalled') &&

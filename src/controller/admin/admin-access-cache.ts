@@ -8,7 +8,7 @@ import type { KubeClient } from '../../kube/kube-client.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import type { KubeErrorCode } from '../../kube/kube-error.ts';
 import type { Reading } from '../../membership/model/evidence.ts';
-import type { StoreTraits } from '../../membership/model/observation.ts';
+import type { Facts, StoreTraits } from '../../membership/model/observation.ts';
 import { longestLockout } from '../../membership/model/settings.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
@@ -146,6 +146,16 @@ export class AdminAccessCache {
   /** The traits of the RaftCluster's store. An invalid spec gets a placeholder, which no decision uses. */
   traitsOf({ spec }: CachedCluster): StoreTraits {
     return this.#drivers['invalid' in spec ? placeholderType : spec.store.type].traits;
+  }
+
+  /** Learns from a poll whether the credentials work. */
+  review(key: string, { readings, mayRemove, placement, replicaPlacement }: Facts): void {
+    const list = replicaPlacement?.kind === 'known' ? replicaPlacement.hidden : replicaPlacement;
+    // Before the readings, which need no credentials there and must not reset the backoff.
+    if (list?.kind === 'unknown' && list.isUnauthorized === true) this.markSuspect(key);
+    this.recordReadings(key, readings);
+    const isKeyRejected = placement?.kind === 'unknown' && placement.isUnauthorized === true;
+    if (mayRemove === 'forbidden' || isKeyRejected) this.markSuspect(key);
   }
 
   /** After a rejection the Secrets may have new contents. A successful read shows that the credentials work. */

@@ -11,6 +11,10 @@ export interface BudgetScope {
   readonly uid?: string | undefined;
   /** Limits a namespace to the RaftClusters that have one of these pods, or whose budget has this name. */
   readonly budget?: { readonly name: string; readonly pods: readonly string[] };
+  /** The budget as it is now. Absent if it was deleted, or the change is not about one budget. */
+  readonly current?: CachedBudget;
+  /** Only its status has changed. */
+  readonly isRecounted?: boolean;
 }
 
 /** A budget in the operator's own form names its pods. Any other may select every pod of its namespace. */

@@ -5,6 +5,7 @@ import type * as k8s from '../../kube/models.ts';
 import { podDisruptionBudgets } from '../../kube/resource.ts';
 import type { StoreEvent } from '../../kube/watch/object-store.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
+import { isSameBudget } from '../../membership/model/budget.ts';
 import type { BudgetFacts, KnownBudgets } from '../../membership/model/budget.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
@@ -12,7 +13,7 @@ import type { Random } from '../../ports/random.ts';
 import type { CachedCluster, CachedPod } from '../cache/projections.ts';
 import { scopeOf } from './budget-scope.ts';
 import type { BudgetScope } from './budget-scope.ts';
-import { describeRefusal, knownBudgets, projectBudget } from './budget.ts';
+import { describeRefusal, knownBudgets, projectBudget, usesBudgets } from './budget.ts';
 import type { BudgetSource, CachedBudget } from './budget.ts';
 import { PolicyProbe } from './policy-probe.ts';
 import { PvcWatch } from './pvc-watch.ts';
@@ -32,6 +33,9 @@ interface Matched {
   readonly pods: readonly CachedPod[];
   readonly budgets: KnownBudgets;
 }
+
+/** Milliseconds. */
+const longestPreparation = 1000;
 
 /** Watches PodDisruptionBudgets and PVCs, but only once a RaftCluster needs them, because the RBAC permission is optional. */
 export class BudgetWatch implements BudgetSource {
@@ -68,13 +72,12 @@ export class BudgetWatch implements BudgetSource {
   factsOf(cluster: CachedCluster, pods: readonly CachedPod[]): BudgetFacts | undefined {
     const { stopping } = this.#options;
     this.#running ??= Promise.all([this.#reflector.run(stopping), this.#pvcs.run(stopping)]);
-    const { spec, namespace } = cluster;
+    const { namespace } = cluster;
     const { synced, watchError } = this.#reflector.state;
     // Like the other caches, this one stays in use during an API server outage once it has synced.
     const message = watchError && describeRefusal('watch PodDisruptionBudgets', 'evictions', watchError);
     if (message !== undefined && (!synced || watchError?.code === 'forbidden')) return { kind: 'unavailable', message };
-    const guardsRollouts = !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
-    const policy = guardsRollouts ? this.#policy.result() : { problem: undefined };
+    const policy = guardsRollouts(cluster) ? this.#policy.result() : { problem: undefined };
     if (!synced || !policy) return undefined;
     const budgets = this.#match(cluster, pods);
     return {
@@ -84,6 +87,23 @@ export class BudgetWatch implements BudgetSource {
       policyProblem: policy.problem,
       isPolicyOutdated: policy.isOutdated,
     };
+  }
+
+  /**
+   * Starts the watches if one of `clusters` needs them, and waits up to a second for their lists. A list that arrived during
+   * the first polls would make each RaftCluster poll again.
+   */
+  async prepare(clusters: Iterable<CachedCluster>): Promise<void> {
+    const { clock } = this.#options;
+    // One of each kind starts all reads.
+    const kinds = Map.groupBy([...clusters].filter(usesBudgets), guardsRollouts);
+    const guarded = [...kinds.values()].flatMap((alike) => alike.slice(0, 1));
+    const isUnread = (cluster: CachedCluster) => {
+      const facts = this.factsOf(cluster, []);
+      return !facts || (facts.kind === 'known' && (facts.deletingPvcs ?? facts.pvcProblem) === undefined);
+    };
+    const deadline = clock.now().monotonic + longestPreparation;
+    while (guarded.some(isUnread) && clock.now().monotonic < deadline) await clock.sleep(20);
   }
 
   put(budget: CachedBudget): void {
@@ -110,12 +130,21 @@ export class BudgetWatch implements BudgetSource {
   #onEvent(event: StoreEvent<CachedBudget>): void {
     this.#matched.delete(event.object.namespace);
     if (!this.#reflector.state.synced) return;
-    const { namespace, ownerUid } = event.object;
-    if (event.type !== 'updated') return this.#options.onChange(scopeOf(event.object));
-    if (event.previous.ownerUid !== ownerUid) return this.#options.onChange({ namespace });
-    if (!isDeepStrictEqual(relevantIn(event.previous), relevantIn(event.object)))
-      this.#options.onChange({ namespace, uid: ownerUid });
+    const { onChange } = this.#options;
+    const { object: current } = event;
+    const { namespace, ownerUid } = current;
+    if (event.type !== 'updated') return onChange({ ...scopeOf(current), ...(event.type === 'added' && { current }) });
+    const { previous } = event;
+    if (previous.ownerUid !== ownerUid) return onChange({ namespace });
+    if (isDeepStrictEqual(relevantIn(previous), relevantIn(current))) return;
+    const isRecounted =
+      isSameBudget(previous.budget, current.budget) && previous.evictsUnready === current.evictsUnready;
+    onChange({ namespace, uid: ownerUid, current, isRecounted });
   }
+}
+
+function guardsRollouts({ spec }: CachedCluster): boolean {
+  return !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
 }
 
 /** The health of a budget that no RaftCluster owns changes with every pod, and affects no decision. */

@@ -8,7 +8,7 @@ import { isSameBudget } from '../../membership/model/budget.ts';
 import type { Budget, BudgetChange, Reservation } from '../../membership/model/budget.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { budgetObject, describeRefusal, projectBudget } from '../budgets/budget.ts';
-import type { BudgetSource } from '../budgets/budget.ts';
+import type { BudgetSource, CachedBudget } from '../budgets/budget.ts';
 import { StaleReadError } from '../cache/changes.ts';
 import type { MemoryStore } from '../cache/memory-store.ts';
 import type { CachedCluster } from '../cache/projections.ts';
@@ -40,6 +40,8 @@ export interface BudgetWriterOptions {
  */
 export class BudgetWriter {
   readonly #options: BudgetWriterOptions;
+  /** By key, what was sent last, until the watch delivers any version of that budget. */
+  readonly #sent = new Map<string, Budget | undefined>();
 
   constructor(writerOptions: BudgetWriterOptions) {
     this.#options = writerOptions;
@@ -72,6 +74,17 @@ export class BudgetWriter {
       if (!isSameBudget(reservation.from, reservation.to)) await this.#write(cluster, reservation, existing);
     });
     if (!isReserved) throw staleBudget(cluster, 'is still being written');
+  }
+
+  /** Whether this version from the watch is what was sent last. True at most once for each write. */
+  isEcho(cluster: CachedCluster, { budget, evictsUnready }: CachedBudget): boolean {
+    const sent = this.#sent.get(keyOf(cluster));
+    this.forget(keyOf(cluster));
+    return !evictsUnready && isSameBudget(sent, budget);
+  }
+
+  forget(key: string): void {
+    this.#sent.delete(key);
   }
 
   /** Starts `write` unless another is in flight, and returns whether it has ended. */
@@ -147,6 +160,7 @@ export class BudgetWriter {
     existing: k8s.PodDisruptionBudget | undefined,
   ): Promise<void> {
     const { budgets, memories, logs } = this.#options;
+    this.#sent.set(keyOf(cluster), change.to);
     const written = await this.#send(cluster, change, existing).catch((error: unknown) => this.#fail(cluster, error));
     const stored = written ? projectBudget(written) : undefined;
     if (stored) budgets.put(stored);

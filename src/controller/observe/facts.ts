@@ -21,7 +21,7 @@ export function factsOf(
   cluster: CachedCluster,
   readings: readonly Reading[],
   { mayRemove, latencyFactor }: Required<Pick<Facts, 'mayRemove' | 'latencyFactor'>> = unpolled,
-  isSteady = false,
+  isSteady: Facts['isSteady'] = false,
 ): Facts {
   const facts = clusterFacts(caches, cluster);
   const { settings } = facts;

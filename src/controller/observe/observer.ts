@@ -31,6 +31,7 @@ import { DataReader } from './data-reader.ts';
 import { factsOf } from './facts.ts';
 import { withFailingContainers } from './failing-container.ts';
 import { StorePoller } from './poller.ts';
+import type { PollRequest } from './poller.ts';
 import { ReplicaReader } from './replica-reader.ts';
 import { StorageReader } from './storage-reader.ts';
 
@@ -91,15 +92,29 @@ export class Observer {
     return { freshness: 'cached', ...this.#withBudgets(cluster, this.#factsOf(cluster, [])) };
   }
 
+  isSteady(cluster: ReadableCluster, memory: Memory): boolean {
+    const { status, metadata } = cluster;
+    const current = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
+    return isSteady(current, memory, this.#poller.podsToQuery(cluster));
+  }
+
+  /** The responses of `polled` with the caches as they are now. Undefined if that poll read more than can be reused. */
+  async again(polled: Facts, { cluster, access, memory, signal }: PollRequest): Promise<CachedObservation | undefined> {
+    const { readings, storage, disks, placement, replicaPlacement } = polled;
+    if ((disks ?? placement ?? replicaPlacement ?? access.driver.compareCopies) !== undefined) return undefined;
+    const history = await this.#data.readHistory(cluster, access, readings, signal, true);
+    const steady = this.isSteady(cluster, memory) && 'samePoll';
+    const facts = this.#withBudgets(cluster, this.#factsOf(cluster, readings, access, steady));
+    return { ...facts, ...(storage && { storage }), ...history, ...accessFacts(access), freshness: 'cached' };
+  }
+
   async cached(
     cluster: ReadableCluster,
     access: AdminAccess,
     memory: Memory,
     signal: AbortSignal,
   ): Promise<CachedState> {
-    const { status, metadata } = cluster;
-    const current = { status, generation: metadata.generation, requestedAt: requestedAt(metadata.annotations) };
-    const steady = isSteady(current, memory, this.#poller.podsToQuery(cluster));
+    const steady = this.isSteady(cluster, memory);
     const request = { cluster, access, memory, signal };
     // Before the poll, whose responses expire.
     const inferred = guardsRollouts(cluster) ? await this.#readStorage(cluster, [], signal) : undefined;
@@ -131,9 +146,7 @@ export class Observer {
       ...(replicaPlacement && { replicaPlacement }),
       ...(copies && { copies }),
       ...history,
-      tokenExpiresAt: access.tokenExpiresAt,
-      certificates: access.certificates.status,
-      probeFailure: access.probeFailure,
+      ...accessFacts(access),
       freshness: 'cached',
     } as const;
     return { observation, cluster: now };
@@ -148,13 +161,13 @@ export class Observer {
     cluster: ReadableCluster,
     access: AdminAccess,
     memory: Memory,
-    { pod: absentPod, readsCluster = absentPod === undefined }: Omit<Intent, 'key'>,
+    { pod: absentPod, readsCluster = absentPod === undefined, isForBudget }: Omit<Intent, 'key'>,
     signal: AbortSignal,
   ): Promise<FreshState> {
     const { namespace, name } = cluster;
     const request = { cluster, access, memory, signal };
     const { readings, replicaPlacement, firstReadAt } = await this.#replicas.beforePoll(request, () =>
-      this.#poller.pollToConfirm(request),
+      this.#poller.pollToConfirm(request, isForBudget),
     );
     const names = [...setsOfInterest(settingsOf(namespace, cluster.spec), cluster.status)];
     const [storage, history, disks, placement, object, pod, ...sets] = await Promise.all([
@@ -180,9 +193,7 @@ export class Observer {
       ...(placement && { placement }),
       ...(replicaPlacement && { replicaPlacement }),
       ...history,
-      tokenExpiresAt: access.tokenExpiresAt,
-      certificates: access.certificates.status,
-      probeFailure: access.probeFailure,
+      ...accessFacts(access),
       freshness: 'fresh',
       firstReadAt,
       sets: fresh,
@@ -205,7 +216,12 @@ export class Observer {
     );
   }
 
-  #factsOf(cluster: CachedCluster, readings: Facts['readings'], access?: AdminAccess, isAtRest?: boolean): Facts {
+  #factsOf(
+    cluster: CachedCluster,
+    readings: Facts['readings'],
+    access?: AdminAccess,
+    isAtRest?: Facts['isSteady'],
+  ): Facts {
     return withFailingContainers(factsOf(this.#caches, cluster, readings, access, isAtRest), this.#clock);
   }
 
@@ -247,6 +263,10 @@ export class Observer {
       throw staleCache(`StatefulSet ${namespace}/${name}`);
     return read ?? 'absent';
   }
+}
+
+function accessFacts({ tokenExpiresAt, certificates, probeFailure }: AdminAccess) {
+  return { tokenExpiresAt, certificates: certificates.status, probeFailure };
 }
 
 function guardsRollouts({ spec }: ReadableCluster): boolean {

@@ -15,7 +15,7 @@ import type { ReadableCluster } from '../cache/projections.ts';
 import { factsOf, usableSettings } from './facts.ts';
 import { pollMembers } from './poll-members.ts';
 
-interface PollRequest {
+export interface PollRequest {
   readonly cluster: ReadableCluster;
   readonly access: AdminAccess;
   readonly memory: Memory;
@@ -73,11 +73,11 @@ export class StorePoller {
   }
 
   /**
-   * Polls, then reads the leader again, because it may have lost leadership meanwhile. That read also opens the
+   * Polls, then reads the leader again, because it may have lost leadership meanwhile. Unless it is for the budget, that read also opens the
    * connection for removals. Only it includes the signs of life, so it is repeated for any pod that turns out to lead
    * instead.
    */
-  async pollToConfirm(request: PollRequest): Promise<readonly Reading[]> {
+  async pollToConfirm(request: PollRequest, isForBudget = false): Promise<readonly Reading[]> {
     const mode = { isSteady: false, withLiveness: false };
     const round = await this.#afterProbe(request, await this.#round(request, mode), mode);
     const readings = [...round.readings];
@@ -86,22 +86,24 @@ export class StorePoller {
       const leader = this.#claimedLeader(request, this.#evaluate(request, readings, false));
       if (!leader || reread.has(leader.uid)) return readings;
       reread.add(leader.uid);
-      readings.push(await this.#reread(request, leader, readings));
+      readings.push(await this.#reread(request, leader, readings, isForBudget));
     }
   }
 
   async #reread(
-    { cluster, access, signal }: PollRequest,
+    { cluster, access, memory, signal }: PollRequest,
     leader: AddressedPod,
     before: readonly Reading[],
+    isForBudget: boolean,
   ): Promise<Reading> {
     const queriedAt = this.#clock.now().monotonic;
     // A slow leader gets the time it needs, so that it is reported as slow and not as unreachable.
     const usual = before.findLast(({ pod }) => pod === leader.name);
     const timeout = Math.max(leaderTimeout, usual ? 1.5 * (usual.respondedAt - usual.queriedAt) : 0);
     const settings = settingsOf(cluster.namespace, cluster.spec);
-    const secondHttp = access.readNode(leader, signal).http;
-    const read = await access.driver.read({ ...access.removeNode(leader, signal), secondHttp, timeout }, true);
+    const forPolls = access.readNode(leader, signal);
+    const node = isForBudget ? forPolls : { ...access.removeNode(leader, signal), secondHttp: forPolls.http };
+    const read = await access.driver.read({ ...node, timeout }, !isForBudget || memory.absenceTimers.size > 0);
     const result = matchByAddress(read, leader.name, settings);
     return { pod: leader.name, podUid: leader.uid, queriedAt, respondedAt: this.#clock.now().monotonic, result };
   }

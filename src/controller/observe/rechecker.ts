@@ -64,7 +64,8 @@ export class Rechecker {
     const startedAt = Math.min(...readings.map(({ queriedAt }) => queriedAt));
     const now = this.#clock.now().monotonic;
     const timeout = Math.min(longestTimeout, pollIntervalOf(cluster.spec) / 20);
-    if (now - startedAt > timeout) return;
+    // Such a poll has also opened connections, or waited for a write.
+    if (now - startedAt > timeout && facts.isSteady !== 'samePoll') return;
     const newest = new Map(readings.map((reading) => [reading.pod, reading]));
     const members = [...newest.values()]
       .flatMap(({ pod: name, podUid, result }) => {
@@ -151,5 +152,8 @@ function hasSameCertificates({ cluster, access }: RestInputs): boolean {
 
 function snapshotOf({ cluster, access, memory }: RestInputs, facts: Facts): Pick<Rest, 'objects' | 'derived'> {
   const objects = [cluster, access, memory, ...facts.sets.values(), ...facts.pods.values()];
-  return { objects, derived: [facts.otherClusters, facts.budgets] };
+  const { budgets } = facts;
+  // No decision at rest reads how many pods the budget counts as healthy.
+  const own = budgets?.kind === 'known' && budgets.own && { own: { ...budgets.own, healthy: undefined } };
+  return { objects, derived: [facts.otherClusters, { ...budgets, ...own }] };
 }

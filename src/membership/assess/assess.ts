@@ -78,9 +78,10 @@ function unsettledIn(
   absentees: readonly Absentee[],
 ): Unsettled | undefined {
   const { state, raft, settings, pendingRemovals, memory, now } = context;
-  const notLive = assessments
-    .filter(({ target, refusal }) => desiredReasons.has(refusal.reason) && !raft.live.has(target.id))
-    .map(({ target: { id } }) => `${id} ${raft.notLiveReasons.get(id) ?? 'silent'}`);
+  const missing = assessments.filter(
+    ({ target, refusal }) => desiredReasons.has(refusal.reason) && !raft.live.has(target.id),
+  );
+  const notLive = missing.map(({ target: { id } }) => `${id} ${raft.notLiveReasons.get(id) ?? 'silent'}`);
   const mayJoin = absentees
     .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
     .map(({ pod, why }) => `${pod} ${why}`);
@@ -95,5 +96,14 @@ function unsettledIn(
   const wrong = [...problems, ...notLive, ...mayJoin, ...pending, ...moving, ...lagging, ...impaired].filter(Boolean);
   if (wrong.length === 0) return undefined;
   const what = wrong.join(', ');
-  return memory.unsettled?.what === what ? memory.unsettled : { what, since: now.monotonic };
+  const awaitsPods =
+    memory.absenceTimers.size === 0 &&
+    missing.filter(({ target }) => hasNoAddress(target, context)).length === wrong.length;
+  const isSame = memory.unsettled?.what === what && (memory.unsettled.awaitsPods === true) === awaitsPods;
+  return isSame ? memory.unsettled : { what, since: now.monotonic, ...(awaitsPods && { awaitsPods }) };
+}
+
+function hasNoAddress({ pod: name }: Target, { facts }: Context): boolean {
+  const pod = facts.pods.get(String(name));
+  return pod === 'absent' || pod?.ip === null;
 }

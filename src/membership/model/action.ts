@@ -122,7 +122,11 @@ export interface Intent {
   readonly pod?: string | undefined;
   /** With `pod`: the RaftCluster must be read uncached too, because no record is written onto the cached version. */
   readonly readsCluster?: boolean;
+  /** It changes no member, so it needs neither the connection for removals nor signs of life. */
+  readonly isForBudget?: true;
 }
+
+export const intentToUpdateBudget: Intent = { key: 'UpdateBudget', isForBudget: true };
 
 export function intentOf(action: Action): Intent {
   switch (action.kind) {
@@ -138,7 +142,7 @@ export function intentOf(action: Action): Intent {
     case 'Scale':
       return { key: `${action.kind} ${action.set} ${action.to}` };
     case 'UpdateBudget':
-      return { key: action.kind };
+      return intentToUpdateBudget;
     case 'EvictPod':
       return { key: `${action.kind} ${action.podUid}`, pod: action.pod };
   }

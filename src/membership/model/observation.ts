@@ -40,9 +40,9 @@ export interface Facts {
   readonly readings: readonly Reading[];
   /**
    * The last reconcile found the cluster healthy, and nothing has changed since. The leader in the status then counts
-   * as one read of a commit proof.
+   * as one read of a commit proof, except with `samePoll`: that status came from these very responses.
    */
-  readonly isSteady?: boolean;
+  readonly isSteady?: boolean | 'samePoll';
   /** Multiplies the limits on the duration of a poll and the age of a response. The operator's is 1, the default. */
   readonly latencyFactor?: number;
   /** The disks of some pods, if `spec.removal.lostDisks` is Remove. */

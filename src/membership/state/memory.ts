@@ -47,6 +47,8 @@ export interface Memory {
   readonly copies?: CopyHistory | undefined;
   /** A write of the PodDisruptionBudget has not ended yet. */
   readonly isWritingBudget?: boolean | undefined;
+  /** Unfinished work may wait for the PodDisruptionBudget to be written, or for its status. */
+  readonly awaitsBudget?: true | undefined;
   /** The last write of the PodDisruptionBudget failed. */
   readonly refusedBudget?: RefusedRequest | undefined;
   readonly refusedEviction?: RefusedRequest | undefined;
@@ -95,6 +97,8 @@ export interface PredictedRemoval {
 export interface Unsettled {
   readonly what: string;
   readonly since: number;
+  /** The only problems are pods without an address, so a watch event comes before any response of theirs. */
+  readonly awaitsPods?: true;
 }
 
 /** Nothing is sent for `quiet` milliseconds, because an earlier operator process may have a request in flight. */

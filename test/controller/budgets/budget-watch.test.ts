@@ -71,7 +71,11 @@ test('budgets are watched from the first request, and only changes that affect a
   stream.event('ADDED', own('1', 0)).bookmark('2', true);
   stream.event('ADDED', other('3', 0)).event('MODIFIED', other('4', 1)).event('MODIFIED', own('5', 1));
   await eventually('the last event', () => changes.length >= 3);
-  expect(changes).toEqual([{}, { namespace }, { namespace, uid: cluster.uid }]);
+  expect(changes).toEqual([
+    {},
+    { namespace, current: expect.objectContaining({ name: 'chart' }) },
+    { namespace, uid: cluster.uid, current: expect.objectContaining({ ownerUid: cluster.uid }), isRecounted: true },
+  ]);
   expect(watch.factsOf(cluster, pods)).toMatchObject({
     own: { minAvailable: 1, healthy: 1 },
     others: [{ name: 'chart', pods: ['arc-0'] }],
@@ -84,7 +88,7 @@ test('a budget of the operator that appears or disappears concerns only the pods
   stream.bookmark('1', true).event('ADDED', own('2', 0)).event('DELETED', own('3', 0));
   await eventually('the last event', () => changes.length >= 3);
   const scope = { namespace, budget: { name: 'raftcluster-arc', pods: ['arc-0'] } };
-  expect(changes).toEqual([{}, scope, scope]);
+  expect(changes).toEqual([{}, { ...scope, current: expect.anything() }, scope]);
 });
 
 test('budgets are matched against the pods again only after either has changed', async () => {

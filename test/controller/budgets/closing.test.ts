@@ -87,7 +87,7 @@ test('a reconcile waits for the write of an event, and reports its failure', asy
   const world = await guarded();
   before(world, 'update', budgets, async () => world.clock.sleep(500).then(failing('forbidden', 'not today')));
   world.delete('pods', 'arc-4');
-  void world.reconciler.closeBudgetOnChange(`${namespace}/arc`);
+  for (const cluster of world.caches.clusters(namespace)) void world.reconciler.upkeep.closeOnChange(cluster);
   await world.reconcile();
   expect(conditionOf(world)?.message).toContain('not today');
 });

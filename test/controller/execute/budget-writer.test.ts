@@ -47,7 +47,7 @@ test('a replaced pod closes the budget before the store is queried, and it reope
   before(world, 'update', budgets, () => seen.push(...budgetOf(world)), 9);
   world.apply(pod('arc-4', { uid: 'new' }));
   await world.reconcile();
-  expect([...seen, ...budgetOf(world)]).toEqual(['3 of 5', '5 of 5', '5 of 5', '3 of 5']);
+  expect([...seen, ...budgetOf(world)]).toEqual(['3 of 5', '5 of 5', '3 of 5']);
 });
 
 test('the annotation deletes the budget, with a warning', async () => {

@@ -22,7 +22,7 @@ export function running(
   const reconciler = {
     reconcile,
     raiseMinSafeReplicas,
-    closeBudgetOnChange: async (key: string) => world.reconciler.closeBudgetOnChange(key),
+    upkeep: world.reconciler.upkeep,
     startAbsenceTimers: (key: string): boolean => world.reconciler.startAbsenceTimers(key),
   };
   const controller = new Controller({

@@ -61,7 +61,7 @@ test('a request with control characters counts as handled, so that the cluster c
   world.apply(raftCluster({ metadata: { annotations: { [requestAnnotation]: 'now\x1B[2J' } } }));
   for (let times = 0; times < 3; times++) await world.clock.advance(await world.reconcile());
   expect(world.status().lastHandledReconcileAt).toMatch(/^sha256:/);
-  expect(rechecks).toHaveLength(1);
+  expect(rechecks).toHaveLength(2);
 });
 
 test('printable text is stable and never longer, and a valid member ID stays as it is', async () => {

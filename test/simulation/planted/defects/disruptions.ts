@@ -43,8 +43,8 @@ const budgetDefects = [
     replace: 'name !== exempt && runningPod(name, facts)?.uid === own?.pods.get(name)',
   }),
   defect('waits for the store before closing', 'a replaced pod counts as soon as it is Ready', '50l', {
-    file: 'src/controller/reconciler.ts',
-    find: 'this.#budgetChange(cluster, closingOnChange)',
+    file: 'src/controller/budgets/budget-upkeep.ts',
+    find: 'this.#changeFor(cluster, closingOnChange)',
     replace: 'undefined',
   }),
   defect('closed budget exempts a broken pod', 'Kubernetes may never recreate it', '52i', {
