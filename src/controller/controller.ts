@@ -161,10 +161,11 @@ export class Controller {
   /** Called when a PodDisruptionBudget or the state of its watch changes. */
   onBudgets(scope: BudgetScope): void {
     if (!this.#isSynced) return;
-    const { namespace, uid } = scope;
+    const { namespace, uid, current } = scope;
     for (const cluster of clustersIn(scope, this.#options.caches)) {
       // Its budget may have been read or loosened only after a pod left. Other budgets in the namespace cannot cause that.
-      if (uid !== undefined || namespace === undefined) this.#closeBudget(cluster);
+      const isOwn = uid !== undefined || current?.ownerUid === cluster.uid;
+      if (isOwn || namespace === undefined) this.#closeBudget(cluster);
       if (this.#options.reconciler.upkeep.isNews(cluster, scope)) this.#enqueue(keyOf(cluster), true, false);
     }
   }

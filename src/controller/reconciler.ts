@@ -83,7 +83,11 @@ export class Reconciler {
     this.#options = options;
     this.#confirmations = new Semaphore(options.clock, maxConfirmations, fenceWindow);
     this.#rechecker = new Rechecker(options);
-    this.#shortcuts = new Shortcuts({ ...options, inputsOf: (cluster) => this.#inputs(cluster) });
+    this.#shortcuts = new Shortcuts({
+      ...options,
+      inputsOf: (cluster) => this.#inputs(cluster),
+      remember: (cluster, decided) => this.#remember(cluster, decided),
+    });
   }
 
   get upkeep(): Pick<BudgetUpkeep, 'closeOnChange' | 'isNews'> {
@@ -214,7 +218,7 @@ export class Reconciler {
       action.kind === 'UpdateBudget' &&
       (await this.#shortcuts.decideAgain(observed, status, { access, signal }, action.to));
     if (!next || this.#mustStop(signal)) return { requeueAt: clock.now().monotonic + verifyAfter };
-    return this.#reportAndRest(next.observed, this.#remember(cluster, next.decision), access, signal);
+    return this.#reportAndRest(next.observed, next.decision, access, signal);
   }
 
   /** If the new status is that of a store at rest, the same responses may show that the next poll can be a recheck. */
@@ -228,7 +232,7 @@ export class Reconciler {
     this.#rechecker.begin(keyOf(cluster), observed, access, decision);
     const requeueAt = await this.#write(cluster, decision, signal);
     const next = await this.#shortcuts.decideAtRest(observed, decision, { access, signal });
-    if (next) this.#rechecker.begin(keyOf(cluster), next.observed, access, this.#remember(cluster, next.decision));
+    if (next) this.#rechecker.begin(keyOf(cluster), next.observed, access, next.decision);
     return this.#schedule(cluster, requeueAt);
   }
 

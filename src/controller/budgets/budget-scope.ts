@@ -12,7 +12,7 @@ export interface BudgetScope {
   /** Limits a namespace to the RaftClusters that have one of these pods, or whose budget has this name. */
   readonly budget?: { readonly name: string; readonly pods: readonly string[] };
   /** The budget as it is now. Absent if it was deleted, or the change is not about one budget. */
-  readonly current?: CachedBudget;
+  readonly current?: CachedBudget | undefined;
   /** Only its status has changed. */
   readonly isRecounted?: boolean;
 }

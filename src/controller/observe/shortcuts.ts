@@ -14,7 +14,6 @@ import type { AdminAccess } from '../admin/admin-access.ts';
 import { usesBudgets } from '../budgets/budget.ts';
 import type { Caches } from '../cache/caches.ts';
 import { isSameIntent, isSameSpec } from '../cache/changes.ts';
-import type { MemoryStore } from '../cache/memory-store.ts';
 import { isReadable } from '../cache/projections.ts';
 import type { CachedCluster, ReadableCluster } from '../cache/projections.ts';
 import { isDue } from '../queue/poll-schedule.ts';
@@ -23,10 +22,11 @@ import type { PollRequest } from './poller.ts';
 
 interface ShortcutOptions {
   readonly caches: Caches;
-  readonly memories: MemoryStore;
   readonly observer: Pick<Observer, 'withoutPoll' | 'again' | 'isSteady'>;
   /** The other arguments of `decide`. */
   readonly inputsOf: (cluster: CachedCluster) => [Memory, Moment, Environment];
+  /** Keeps the memory of a decision. It must be called in the same turn of the event loop. */
+  readonly remember: (cluster: CachedCluster, decided: Pick<Decision, 'memory'>) => void;
 }
 
 export interface Expected extends Intent {
@@ -59,11 +59,11 @@ export class Shortcuts {
    * reconcile takes the usual path and reports the status.
    */
   expectedIntent(cluster: ReadableCluster, { driver }: AdminAccess): Expected | undefined {
-    const { memories, observer, inputsOf } = this.#options;
+    const { observer, inputsOf, remember } = this.#options;
     const [memory, { monotonic: now }] = inputsOf(cluster);
     const { predictedRemoval } = memory;
     if (predictedRemoval && isDue(predictedRemoval, cluster, memory, now)) {
-      memories.put(cluster, { ...memory, predictedRemoval: undefined });
+      remember(cluster, { memory: { ...memory, predictedRemoval: undefined } });
       return predictedRemoval.intent;
     }
     // Only the usual poll compares copies.
@@ -83,7 +83,7 @@ export class Shortcuts {
     request: Request,
     written?: Budget,
   ): Promise<Repeated | undefined> {
-    const { observer, inputsOf } = this.#options;
+    const { observer, inputsOf, remember } = this.#options;
     const cluster = this.#latest(polled.cluster);
     if (!cluster) return undefined;
     const [memory] = inputsOf(cluster);
@@ -92,7 +92,9 @@ export class Shortcuts {
     if (!read) return undefined;
     const observation = withBudget(read, written ?? ownBudgetIn(polled));
     const decision = decide(observation, ...inputsOf(cluster));
-    return agreesWith(status, decision) ? { observed: { observation, cluster }, decision } : undefined;
+    if (!agreesWith(status, decision)) return undefined;
+    remember(cluster, decision);
+    return { observed: { observation, cluster }, decision };
   }
 
   /** The same, only if the result is that nothing is left to do or to report. */

@@ -67,6 +67,7 @@ test('a standby writes no budget, and closes it as soon as it leads', async () =
 
 test.each([
   ['its own budget changes', (world: World) => ({ namespace, uid: world.caches.cluster(namespace, 'arc')?.uid })],
+  ['its own budget appears', (world: World) => ({ namespace, current: world.budgets.all()[0] })],
   ['budgets have been read', () => ({})],
 ])('a pod that left earlier closes the budget when %s', async (_, scopeIn) => {
   const { world, controller, budget } = await withBusyWorkers();
