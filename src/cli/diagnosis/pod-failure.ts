@@ -2,6 +2,7 @@
 import { wholeMessage } from '../../api/advice/finding.ts';
 import type { Finding } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
+import { holdFinalizer } from '../../api/advice/replacement.ts';
 import { step } from '../../api/advice/step.ts';
 import type { CommandKind, OtherCommand } from '../../api/advice/command.ts';
 import type { Step } from '../../api/advice/step.ts';
@@ -71,10 +72,11 @@ export function podFailure(read: Pod | undefined, settings: Settings): PodFailur
   return { cause, details, crash, container: failing.name };
 }
 
-/** Within its grace period, a finalizer holds nothing up. */
+/** Within its grace period, a finalizer holds nothing up. A replacement has a finding of its own. */
 function describeFinalizers({ finalizers = [], graceEndsAt = Infinity, readAt }: Pod): Message | undefined {
-  if (finalizers.length === 0 || readAt < graceEndsAt) return undefined;
-  return text`Its grace period is over, and these finalizers hold it: ${evidence('the pod', someOf(finalizers))}.`;
+  const foreign = finalizers.filter((name) => name !== holdFinalizer);
+  if (foreign.length === 0 || readAt < graceEndsAt) return undefined;
+  return text`Its grace period is over, and these finalizers hold it: ${evidence('the pod', someOf(foreign))}.`;
 }
 
 /** The scheduler has no reason but its words. A node that is only full or cordoned may be the one with the volume. */
