@@ -37,6 +37,6 @@ export function isBusy({ removal, dataCheck }: RaftClusterStatus, memory: Memory
 /** Whether a second decision on the same responses may stand. They age, so it must find the same members live, and change nothing. */
 export function agreesWith(first: RaftClusterStatus, { status, action, budgetChange }: Decision): boolean {
   const liveIn = ({ members = [] }: RaftClusterStatus) => members.flatMap(({ id, live }) => (live ? id : [])).join();
-  const isSame = status.leader !== undefined && status.leader === first.leader && liveIn(status) === liveIn(first);
+  const isSame = liveIn(status) === liveIn(first) && status.leader !== undefined && status.leader === first.leader;
   return isSame && action === undefined && budgetChange === undefined;
 }

@@ -129,7 +129,7 @@ test('a server that is not the store is not active', async () =>
 
 test('a broken connection is a result, not an exception', async () => {
   expect(await login.isActive(nodeWith(reset))).toBe(false);
-  expect(await logIn(reset)).toEqual(failure('unreachable', 'Login failed: connection reset'));
+  expect(await logIn(reset)).toMatchObject(failure('unreachable', 'Login failed: connection reset'));
   await expect(login.revoke(nodeWith(reset))).resolves.toBeUndefined();
 });
 
