@@ -39,7 +39,6 @@ export const simulatedSeeds: readonly KnownFailure[] = [
   { seed: -842_379, failure: /^L3: the fixed template does not reach arc-1-10:/, reason: unknownHistory },
   { seed: -842_058, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   { seed: -930_240, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
-  { seed: -940_050, failure: /^L3: the fixed template does not reach arc-3:/, reason: behindUnreadyPod },
   {
     seed: -8_810_091,
     failure: /^L3: the fixed template does not reach /,
