@@ -21,7 +21,7 @@ const secrets = Array.from({ length: 100 }, (_, number) => `secret/kept-${number
 export const recoverVault = recovery(3, 1, false);
 export const recoverVaultFromTwo = recovery(5, 2, true);
 
-export const recoverVaultAlone = scenario('recovery: the runbook works without an operator', async (scene) => {
+export const recoverVaultAlone = scenario('recovery: Vault recovers without an operator', async (scene) => {
   const [store, user] = await Promise.all([scene.store(3).then(asVault), ScreenUser.in(scene)]);
   const [target, lost] = [`sts/arc --token-secret=${operatorToken.secret}`, ['arc-1', 'arc-2']];
   await store.leadBy('arc-0');
