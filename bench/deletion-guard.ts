@@ -5,9 +5,9 @@
  * node bench/deletion-guard.ts [RaftClusters] [rounds]
  */
 import { statusOf } from '../test/e2e/guard/fixture.ts';
-import { runScript } from '../test/e2e/harness/follow-page.ts';
-import { raftClusters } from '../test/e2e/harness/histories.ts';
-import { raftClustersServed } from '../test/e2e/harness/served.ts';
+import { runScript } from '../test/e2e/harness/users/follow-page.ts';
+import { raftClusters } from '../test/e2e/harness/invariants/histories.ts';
+import { raftClustersServed } from '../test/e2e/harness/setup/served.ts';
 import { startBed } from '../test/testbed/bed.ts';
 import { KubeResponseError } from '../test/testbed/kube-response-error.ts';
 import { waitUntil } from '../test/testbed/wait-until.ts';

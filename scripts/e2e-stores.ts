@@ -2,7 +2,7 @@
  * All end-to-end scenarios of a store in `test/e2e/stores.ts`: `node scripts/e2e-stores.ts STORE [VERSION]`.
  * `ONLY=regex` selects scenarios by title.
  */
-import { labelOf, versionVariable } from '../test/e2e/harness/store-versions.ts';
+import { labelOf, versionVariable } from '../test/e2e/harness/run/store-versions.ts';
 import { storeNames, stores } from '../test/e2e/stores.ts';
 import { endToEnd } from './steps/commands.ts';
 import { runSteps } from './steps/run-steps.ts';

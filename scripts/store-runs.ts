@@ -1,5 +1,5 @@
 /** Turns the arguments of `e2e-stores.ts` into runs of Jest. */
-import { labelOf, versionVariable } from '../test/e2e/harness/store-versions.ts';
+import { labelOf, versionVariable } from '../test/e2e/harness/run/store-versions.ts';
 import { storeNames, stores, type StoreName } from '../test/e2e/stores.ts';
 
 export interface StoreRun {

@@ -12,7 +12,7 @@ import { Tunnel } from '../../src/cli/kube/port-forward.ts';
 import { run } from '../../src/cli/program.ts';
 import { createClock } from '../../src/ports/clock.ts';
 import { supportedVersions } from '../testbed/control-plane/versions.ts';
-import { screen } from './screen.ts';
+import { screen } from './report/screen.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kubectl-raft-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, test } from '@jest/globals';
 
 import { Scene } from '../e2e/harness/scene.ts';
 import type { Scenario } from '../e2e/harness/scenario.ts';
-import { summarize } from '../e2e/harness/summary.ts';
+import { summarize } from '../e2e/harness/run/summary.ts';
 import {
   gracefulLeave,
   inRangePods,

@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 
 import { admitOperatorPods } from '../documents/operator-pods.ts';
-import { raftClustersServed } from '../e2e/harness/served.ts';
+import { raftClustersServed } from '../e2e/harness/setup/served.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { startBed } from '../testbed/bed.ts';

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
-import { withoutRefusedRemovals } from '../e2e/harness/refusals.ts';
+import { withoutRefusedRemovals } from '../e2e/harness/invariants/refusals.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { arcCluster, tokenSecret } from '../testbed/arc-cluster.ts';

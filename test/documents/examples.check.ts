@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 
-import { raftClustersServed } from '../e2e/harness/served.ts';
+import { raftClustersServed } from '../e2e/harness/setup/served.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { arcChart } from '../testbed/arc-chart.ts';

@@ -12,8 +12,8 @@ import { startBed } from '../testbed/bed.ts';
 import type { Bed } from '../testbed/bed.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { resultOf } from '../testbed/command-result.ts';
-import { kubernetesVersion } from './harness/kubernetes-version.ts';
-import { raftClustersServed } from './harness/served.ts';
+import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
+import { raftClustersServed } from './harness/setup/served.ts';
 import { userEnvironment } from './plugin/shell.ts';
 import type { Variables } from './plugin/shell.ts';
 

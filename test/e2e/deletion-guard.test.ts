@@ -7,8 +7,8 @@ import { everything, ListedObjects } from './guard/listed-objects.ts';
 import type { Listing } from './guard/listed-objects.ts';
 import { scale } from './guard/requests.ts';
 import { arrangeRetention, expectDecision, retentionRows, setDelete } from './guard/retention-rows.ts';
-import { runScript } from './harness/follow-page.ts';
-import { liftCommand } from './harness/lift-commands.ts';
+import { runScript } from './harness/users/follow-page.ts';
+import { liftCommand } from './harness/users/lift-commands.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries. */
 const startTimeout = 1_500_000;

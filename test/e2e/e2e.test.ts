@@ -10,13 +10,13 @@ import { noTokenSecret, tokenWithoutAdmin, wrongToken } from './errors/tokens.ts
 import { strictMesh } from './errors/strict-mesh.ts';
 import { untrustedTls } from './errors/untrusted-tls.ts';
 import { wrongPort } from './errors/wrong-port.ts';
-import { runsAll } from './harness/selection.ts';
+import { runsAll } from './harness/run/selection.ts';
 import { Scene } from './harness/scene.ts';
 import type { Scenario } from './harness/scenario.ts';
-import { storeScenarios } from './harness/store-scenarios.ts';
+import { storeScenarios } from './harness/run/store-scenarios.ts';
 import { Suite } from './harness/suite.ts';
-import { summarize } from './harness/summary.ts';
-import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
+import { summarize } from './harness/run/summary.ts';
+import { ConcurrencyLimiter } from './harness/run/concurrency-limiter.ts';
 import { deniedToOperator, grantedToOperator, usedByOperator } from './permissions.ts';
 import {
   backButNeverStarts,

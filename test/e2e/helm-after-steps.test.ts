@@ -12,8 +12,8 @@ import { startBed } from '../testbed/bed.ts';
 import type { Bed } from '../testbed/bed.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
 import { helmMajor } from './chart/helm-version.ts';
-import { kubernetesVersion } from './harness/kubernetes-version.ts';
-import { raftClustersServed } from './harness/served.ts';
+import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
+import { raftClustersServed } from './harness/setup/served.ts';
 import { shell, userEnvironment } from './plugin/shell.ts';
 import type { Variables } from './plugin/shell.ts';
 

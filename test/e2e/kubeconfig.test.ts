@@ -11,7 +11,7 @@ import { KubeClient } from '../../src/kube/kube-client.ts';
 import { loadKubeConfig } from '../../src/kube/kube-config.ts';
 import { pods } from '../../src/kube/resource.ts';
 import { createClock } from '../../src/ports/clock.ts';
-import { screen } from '../cli/screen.ts';
+import { screen } from '../cli/report/screen.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { buildControlPlane } from '../testbed/control-plane/build.ts';
 import { RunFolder } from '../testbed/run-folder.ts';

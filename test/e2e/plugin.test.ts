@@ -1,9 +1,9 @@
 /** `kubectl raft` through real kubectl. SHOW=1 prints every command with its output. */
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 
-import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
-import { runsAll } from './harness/selection.ts';
-import { isOlder, isSelected } from './harness/store-versions.ts';
+import { ConcurrencyLimiter } from './harness/run/concurrency-limiter.ts';
+import { runsAll } from './harness/run/selection.ts';
+import { isOlder, isSelected } from './harness/run/store-versions.ts';
 import { credentialRules, likeKubectl } from './plugin/access.ts';
 import { beforeInstalling, broken, installed } from './plugin/check.ts';
 import { etcdWithCommonName, etcdWithHiddenTls, etcdWithoutGateway } from './plugin/etcd-access.ts';

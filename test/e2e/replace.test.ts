@@ -5,10 +5,10 @@
 import { afterAll, beforeAll, test } from '@jest/globals';
 
 import { bitnamiImages } from './bitnami/release.ts';
-import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
-import { show } from './harness/replace-member.ts';
+import { ConcurrencyLimiter } from './harness/run/concurrency-limiter.ts';
+import { show } from './harness/users/replace-member.ts';
 import { Scene } from './harness/scene.ts';
-import { isSelected } from './harness/store-versions.ts';
+import { isSelected } from './harness/run/store-versions.ts';
 import { Suite } from './harness/suite.ts';
 import { bitnamiCases } from './replace/bitnami.ts';
 import { claimCases } from './replace/claims.ts';

@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
-import { runsAll, runsEveryStore } from './harness/selection.ts';
+import { runsAll, runsEveryStore } from './harness/run/selection.ts';
 import { Scene } from './harness/scene.ts';
-import { isSelected, labelOf, selectedVersion } from './harness/store-versions.ts';
+import { isSelected, labelOf, selectedVersion } from './harness/run/store-versions.ts';
 import { Suite } from './harness/suite.ts';
 import { Admin } from './restart/admin.ts';
 import { arcFromChart } from './restart/arc-chart.ts';

@@ -5,7 +5,7 @@ import { statefulSetController } from '../../src/policies/rollout-policy.ts';
 import { disruptionGuardKey, rolloutPolicyName } from '../../src/api/disruption-guard.ts';
 import { HeldPods } from './guard/held-pods.ts';
 import type { Hold } from './guard/held-pods.ts';
-import { liftAllCommand, liftCommand } from './harness/lift-commands.ts';
+import { liftAllCommand, liftCommand } from './harness/users/lift-commands.ts';
 
 /** Milliseconds. The first run on a machine builds the test bed's binaries. */
 const startTimeout = 1_500_000;

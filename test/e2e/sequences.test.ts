@@ -3,7 +3,7 @@ import { afterAll, beforeAll, test } from '@jest/globals';
 
 import { buildHelm } from '../testbed/build/helm.ts';
 import { helmMajor } from './chart/helm-version.ts';
-import { ConcurrencyLimiter } from './harness/concurrency-limiter.ts';
+import { ConcurrencyLimiter } from './harness/run/concurrency-limiter.ts';
 import { Scene } from './harness/scene.ts';
 import { Suite } from './harness/suite.ts';
 import { deletions } from './sequences/deletions.ts';

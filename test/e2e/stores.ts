@@ -11,13 +11,13 @@ import { ETCD_PORTS, etcdImage } from '../testbed/etcd-cluster.ts';
 import { NATS_IMAGE } from '../testbed/nats-cluster.ts';
 import { VAULT_IMAGE, VAULT_PORTS } from '../testbed/vault-cluster.ts';
 import { WEAVIATE_IMAGE } from '../testbed/weaviate-cluster.ts';
-import { EmulatedStore } from './harness/emulated-store.ts';
-import { EtcdStore } from './harness/etcd-store.ts';
-import { natsAdmin, NatsStore } from './harness/nats-store.ts';
-import type { ScenarioName, StoreRow } from './harness/store-row.ts';
-import { Store } from './harness/store.ts';
-import { operatorToken, VaultStore } from './harness/vault-store.ts';
-import { WeaviateStore } from './harness/weaviate-store.ts';
+import { EmulatedStore } from './harness/stores/emulated-store.ts';
+import { EtcdStore } from './harness/stores/etcd-store.ts';
+import { natsAdmin, NatsStore } from './harness/stores/nats-store.ts';
+import type { ScenarioName, StoreRow } from './harness/run/store-row.ts';
+import { Store } from './harness/stores/store.ts';
+import { operatorToken, VaultStore } from './harness/stores/vault-store.ts';
+import { WeaviateStore } from './harness/stores/weaviate-store.ts';
 
 /** As in `make e2e STORE=…`. */
 export type StoreName = Lowercase<StoreType>;

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 
 import { parse, stringify } from 'yaml';
 
-import { ObservedOperator } from '../e2e/harness/observed-operator.ts';
+import { ObservedOperator } from '../e2e/harness/operator/observed-operator.ts';
 import type { Managed } from '../testbed/processes.ts';
 import type { RunFolder } from '../testbed/run-folder.ts';
 import { waitUntil } from '../testbed/wait-until.ts';

@@ -1,7 +1,7 @@
 import type { ConditionType } from '../../src/api/conditions.ts';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
 import type { Healthy, Scene } from '../e2e/harness/scene.ts';
-import type { Capabilities } from '../e2e/harness/store-row.ts';
+import type { Capabilities } from '../e2e/harness/run/store-row.ts';
 import type { Finding, Stage } from '../simulation/scenarios/stage.ts';
 import type { DeleteFault, FaultSettings } from '../simulation/store/faults.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 
-import { kubernetesVersion } from '../e2e/harness/kubernetes-version.ts';
-import { raftClustersServed } from '../e2e/harness/served.ts';
+import { kubernetesVersion } from '../e2e/harness/run/kubernetes-version.ts';
+import { raftClustersServed } from '../e2e/harness/setup/served.ts';
 import { userEnvironment, type Variables } from '../e2e/plugin/shell.ts';
 import { ARC_IMAGES } from '../testbed/arc-chart.ts';
 import { type Bed, startBed } from '../testbed/bed.ts';

@@ -5,7 +5,7 @@ import { KubeError } from '../../../src/kube/kube-error.ts';
 import { pods } from '../../../src/kube/resource.ts';
 import { recorded } from '../../stores/logs/recordings.ts';
 import { replayed } from '../../stores/logs/replayed.ts';
-import type { BrokenStore } from '../broken-store.ts';
+import type { BrokenStore } from '../fakes/broken-store.ts';
 import { crashed, etcd, printed, running, storeWith } from './printed.ts';
 
 describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator'] as const)('in a %s', (kind) => {

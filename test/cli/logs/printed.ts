@@ -15,8 +15,8 @@ import { settingsOf } from '../../../src/membership/model/settings.ts';
 import { SECRET } from '../../stores/logs/recorder/server.ts';
 import { recorded } from '../../stores/logs/recordings.ts';
 import type { Recording } from '../../stores/logs/recordings.ts';
-import { BrokenStore } from '../broken-store.ts';
-import { screen } from '../screen.ts';
+import { BrokenStore } from '../fakes/broken-store.ts';
+import { screen } from '../report/screen.ts';
 import { checkLostVolumes } from '../../../src/cli/diagnosis/checks/lost-volumes.ts';
 import { checkUnknownCauses } from '../../../src/cli/diagnosis/checks/unknown-causes.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import { status } from '../../../src/cli/commands/status.ts';
 import { recorded } from '../../stores/logs/recordings.ts';
-import { etcdContainer, fakeCluster } from '../fake-cluster.ts';
+import { etcdContainer, fakeCluster } from '../fakes/fake-cluster.ts';
 
 test.each([
   ['proxy', [{ containerPort: 2379 }]],

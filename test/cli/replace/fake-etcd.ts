@@ -6,8 +6,8 @@ import type { Targets } from '../../../src/cli/io/arguments.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
 import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
 import { etcdCommand, FOUNDERS_BOOTSTRAP } from '../../testbed/etcd-startup.ts';
-import { fakeCluster, metadataOf } from '../fake-cluster.ts';
-import type { Responder } from '../fake-cluster.ts';
+import { fakeCluster, metadataOf } from '../fakes/fake-cluster.ts';
+import type { Responder } from '../fakes/fake-cluster.ts';
 
 const peers = '--initial-cluster=db-0=a,db-1=b,db-2=c';
 const common = ['--data-dir=/data', '--initial-advertise-peer-urls=url'];

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import type { ProbeResponse } from '../../e2e/harness/observed-operator.ts';
-import type { SceneOperator } from '../../e2e/harness/operator-process.ts';
+import type { ProbeResponse } from '../../e2e/harness/operator/observed-operator.ts';
+import type { SceneOperator } from '../../e2e/harness/operator/operator-process.ts';
 import type { Cluster } from '../cluster.ts';
 import type { ClusterPod } from '../pods/pods.ts';
 

@@ -1,4 +1,4 @@
-import { healthyWithDisks, replaceVolumes } from '../../e2e/harness/on-disks.ts';
+import { healthyWithDisks, replaceVolumes } from '../../e2e/harness/setup/on-disks.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import { scenario } from '../../e2e/harness/scenario.ts';
 import type { Scenario } from '../../e2e/harness/scenario.ts';

@@ -1,8 +1,8 @@
 import { cpSync } from 'node:fs';
 import { expect } from '@jest/globals';
 
-import { AcknowledgedWrites } from '../../e2e/harness/acknowledged-writes.ts';
-import { healthyWithDisks, replaceVolumes, volumeOf } from '../../e2e/harness/on-disks.ts';
+import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
+import { healthyWithDisks, replaceVolumes, volumeOf } from '../../e2e/harness/setup/on-disks.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import { scenario } from '../../e2e/harness/scenario.ts';
 import type { Scenario } from '../../e2e/harness/scenario.ts';

@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
-import { AcknowledgedWrites } from '../../e2e/harness/acknowledged-writes.ts';
-import { DeletionGuard, deletionGuarded } from '../../e2e/harness/deletion-guard.ts';
-import { runAsUser } from '../../e2e/harness/runbook.ts';
+import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
+import { DeletionGuard, deletionGuarded } from '../../e2e/harness/setup/deletion-guard.ts';
+import { runAsUser } from '../../e2e/harness/users/runbook.ts';
 import type { Scenario } from '../../e2e/harness/scenario.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import { restartAsAdvised } from '../../e2e/scenarios/deletion-guard.ts';

@@ -1,13 +1,13 @@
 import { expect } from '@jest/globals';
 
 import { deletionDenial } from '../../e2e/guard/deletion-denial.ts';
-import { AcknowledgedWrites } from '../../e2e/harness/acknowledged-writes.ts';
-import { runScript } from '../../e2e/harness/follow-page.ts';
-import { leastTolerance } from '../../e2e/harness/least-tolerance.ts';
+import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
+import { runScript } from '../../e2e/harness/users/follow-page.ts';
+import { leastTolerance } from '../../e2e/harness/invariants/least-tolerance.ts';
 import type { RaftCluster } from '../../e2e/harness/raft-cluster.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import type { Healthy, Scene } from '../../e2e/harness/scene.ts';
-import type { Store } from '../../e2e/harness/store.ts';
+import type { Store } from '../../e2e/harness/stores/store.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import type { ClusterPod } from '../pods/pods.ts';
 import { clusterOf } from './cluster-of.ts';

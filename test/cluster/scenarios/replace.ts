@@ -1,10 +1,10 @@
 import { expect } from '@jest/globals';
 
 import { bothGuards, Guard } from '../../e2e/disruption/guarded.ts';
-import { AcknowledgedWrites } from '../../e2e/harness/acknowledged-writes.ts';
-import { DeletionGuard, deletionGuarded } from '../../e2e/harness/deletion-guard.ts';
-import { installDisruptionGuard } from '../../e2e/harness/every-guard.ts';
-import { volumeOf } from '../../e2e/harness/on-disks.ts';
+import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
+import { DeletionGuard, deletionGuarded } from '../../e2e/harness/setup/deletion-guard.ts';
+import { installDisruptionGuard } from '../../e2e/harness/setup/every-guard.ts';
+import { volumeOf } from '../../e2e/harness/setup/on-disks.ts';
 import type { Scenario } from '../../e2e/harness/scenario.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import { expectNothingLeft, startAdministrator } from '../../e2e/replace/site.ts';

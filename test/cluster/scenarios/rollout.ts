@@ -1,7 +1,7 @@
 import { ids } from '../../e2e/harness/scene.ts';
 import type { RaftCluster } from '../../e2e/harness/raft-cluster.ts';
 import type { Scene } from '../../e2e/harness/scene.ts';
-import type { Store } from '../../e2e/harness/store.ts';
+import type { Store } from '../../e2e/harness/stores/store.ts';
 import type { Scenario } from '../../e2e/harness/scenario.ts';
 import { clusterOf } from './cluster-of.ts';
 import { OPERATOR } from '../operator/deployed-operator.ts';

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import { createHttpClient } from '../../../src/http/client.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
-import { leaksIn } from '../../e2e/harness/leaks.ts';
+import { leaksIn } from '../../e2e/harness/invariants/leaks.ts';
 import { HttpServer } from '../../ports/http-server.ts';
 import { selfSigned } from '../../ports/self-signed.ts';
 import { httpResponse } from '../../stores/scripted-http.ts';

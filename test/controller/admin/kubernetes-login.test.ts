@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import { failed } from '../../../src/stores/common/errors.ts';
-import { leaksIn } from '../../e2e/harness/leaks.ts';
+import { leaksIn } from '../../e2e/harness/invariants/leaks.ts';
 import { pod } from '../fakes/objects.ts';
 import type { World } from '../fakes/world.ts';
 import {

@@ -6,7 +6,7 @@ import { readRecordings, withTimes } from '../../cluster/recorder/recordings.ts'
 import { pod } from '../fakes/objects.ts';
 import { World } from '../fakes/world.ts';
 
-// These are the runs that are too long to record. See test/cli/recorded-pods.test.ts for the others.
+// These are the runs that are too long to record. See test/cli/diagnosis/recorded-pods.test.ts for the others.
 
 const now = Date.UTC(2027, 0, 31);
 const ago = (seconds: number) => new Date(now - seconds * 1000).toISOString();

@@ -7,12 +7,12 @@ import { buildEtcd } from '../../testbed/build/etcd.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import type { EditSet } from '../harness/edit-set.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
-import { Provisioner } from '../harness/provisioner.ts';
+import type { EditSet } from '../harness/stores/edit-set.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
+import { Provisioner } from '../harness/setup/provisioner.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 import { bitnamiContainer, imageOf, scripts } from './chart.ts';
 import type { Release } from './chart.ts';
 

@@ -18,7 +18,7 @@ import { buildEtcd } from '../../testbed/build/etcd.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import { credentials, secret } from '../plugin/charts.ts';
 import type { Chart } from './chart.ts';
 import type { Journey } from './journey.ts';

@@ -7,7 +7,7 @@ import { blocksOf } from '../../documents/pages.ts';
 import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { natsChart } from '../../testbed/nats-chart.ts';
 import { NATS_PORTS } from '../../testbed/nats-cluster.ts';
-import { selectedVersion } from '../harness/store-versions.ts';
+import { selectedVersion } from '../harness/run/store-versions.ts';
 import type { Chart } from './chart.ts';
 import type { Journey } from './journey.ts';
 

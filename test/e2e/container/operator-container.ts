@@ -4,8 +4,8 @@ import { expect } from '@jest/globals';
 import type { ContainerRuntimeClient, StartedTestContainer } from 'testcontainers';
 
 import { within } from '../../testbed/wait-until.ts';
-import { ObservedOperator } from '../harness/observed-operator.ts';
-import type { OperatorOptions, SceneOperator } from '../harness/operator-process.ts';
+import { ObservedOperator } from '../harness/operator/observed-operator.ts';
+import type { OperatorOptions, SceneOperator } from '../harness/operator/operator-process.ts';
 import type { Suite } from '../harness/suite.ts';
 import { ConfinedContainer } from './confined-container.ts';
 

@@ -4,7 +4,7 @@ import type { ContainerRuntimeClient } from 'testcontainers';
 
 import { startBed } from '../../testbed/bed.ts';
 import type { Bed } from '../../testbed/bed.ts';
-import type { OperatorOptions, SceneOperator } from '../harness/operator-process.ts';
+import type { OperatorOptions, SceneOperator } from '../harness/operator/operator-process.ts';
 import { operatorAccount, Suite } from '../harness/suite.ts';
 import { OperatorContainer } from './operator-container.ts';
 

@@ -2,8 +2,8 @@ import { expect } from '@jest/globals';
 
 import { certificate } from '../../ports/self-signed.ts';
 import { ETCD_PORTS, etcdCluster } from '../../testbed/etcd-cluster.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import { ids } from '../harness/scene.ts';
 import { adminOf } from '../restart/admin.ts';
 import { bothGuards, bypassAdvice, evictions, guarded } from './guarded.ts';

@@ -1,4 +1,4 @@
-import { runsAll } from '../harness/selection.ts';
+import { runsAll } from '../harness/run/selection.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { hasReleasedCommit } from '../installation/released-operator.ts';
 import { bypassInBackoff } from './bypass.ts';

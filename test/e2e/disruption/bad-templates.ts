@@ -2,8 +2,8 @@ import { expect } from '@jest/globals';
 
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { fewestRunning } from '../harness/fewest-running.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { fewestRunning } from '../harness/invariants/fewest-running.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 import { bothGuards, type Guard, guarded } from './guarded.ts';
 

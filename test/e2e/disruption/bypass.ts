@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
 import { bypassKey } from '../../../src/api/disruption-guard.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
 import { ids } from '../harness/scene.ts';
 import { adminOf } from '../restart/admin.ts';
 import { bothGuards, bypassAdvice, guarded } from './guarded.ts';

@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { type EditSet, withSnapshotPvc } from '../harness/edit-set.ts';
-import { fewestRunning } from '../harness/fewest-running.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { type EditSet, withSnapshotPvc } from '../harness/stores/edit-set.ts';
+import { fewestRunning } from '../harness/invariants/fewest-running.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 import { adminOf } from '../restart/admin.ts';
 import { bothGuards, type Guard, guarded } from './guarded.ts';

@@ -6,11 +6,11 @@ import type { AuditEntry } from '../../testbed/audit-log.ts';
 import { KubeResponseError } from '../../testbed/kube-response-error.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { runScript } from '../harness/follow-page.ts';
+import { runScript } from '../harness/users/follow-page.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import type { Scene } from '../harness/scene.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 
 /** The API server may need 30 s to discover the parameter kind of a new policy. */
 const waitOptions = { timeout: 90_000, interval: 200 };

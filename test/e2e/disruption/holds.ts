@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { withVariableFrom } from '../harness/edit-set.ts';
-import { addHangingWebhook } from '../harness/hanging-webhook.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { withVariableFrom } from '../harness/stores/edit-set.ts';
+import { addHangingWebhook } from '../harness/setup/hanging-webhook.ts';
 import { ids } from '../harness/scene.ts';
 import { bothGuards, evictions, guarded, onDeleteStrategy } from './guarded.ts';
 

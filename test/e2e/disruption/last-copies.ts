@@ -2,11 +2,11 @@ import { expect } from '@jest/globals';
 
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { healthyNats } from '../harness/nats-scenario.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { healthyNats } from '../harness/stores/nats-scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 import { bothGuards, guarded } from './guarded.ts';
 import type { Guard } from './guarded.ts';
 

@@ -5,7 +5,7 @@ import { expect } from '@jest/globals';
 import { bypassKey } from '../../../src/api/disruption-guard.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { helmMajor } from '../chart/helm-version.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { ids } from '../harness/scene.ts';
 import { adminOf } from '../restart/admin.ts';

@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { followPage } from '../harness/follow-page.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { followPage } from '../harness/users/follow-page.ts';
 import { ids } from '../harness/scene.ts';
 import { bothGuards, guarded, onDeleteStrategy } from './guarded.ts';
 

@@ -3,11 +3,11 @@ import { expect } from '@jest/globals';
 
 import { allowDeletionKey } from '../../../src/api/deletion-guard.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
-import { type EditSet, withSnapshotPvc, withVariableFrom } from '../harness/edit-set.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
+import { type EditSet, withSnapshotPvc, withVariableFrom } from '../harness/stores/edit-set.ts';
 import { ids, type Scene } from '../harness/scene.ts';
-import type { StoreOptions } from '../harness/store.ts';
+import type { StoreOptions } from '../harness/stores/store.ts';
 import { adminOf } from '../restart/admin.ts';
 import { bothGuards, type Guard, guarded, restartAdvice } from './guarded.ts';
 

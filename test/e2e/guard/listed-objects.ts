@@ -2,10 +2,10 @@ import { deletionPolicyNames } from '../../../src/api/deletion-guard.ts';
 import { startBed } from '../../testbed/bed.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { followPage, runScript } from '../harness/follow-page.ts';
-import { raftClusters } from '../harness/histories.ts';
-import { expectKubernetesVersion, kubernetesVersion } from '../harness/kubernetes-version.ts';
-import { raftClustersServed } from '../harness/served.ts';
+import { followPage, runScript } from '../harness/users/follow-page.ts';
+import { raftClusters } from '../harness/invariants/histories.ts';
+import { expectKubernetesVersion, kubernetesVersion } from '../harness/run/kubernetes-version.ts';
+import { raftClustersServed } from '../harness/setup/served.ts';
 import { typeWarnings } from './type-warnings.ts';
 
 /** The API server discovers new kinds every 30 s. */

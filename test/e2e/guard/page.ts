@@ -1,4 +1,4 @@
-import { followPage } from '../harness/follow-page.ts';
+import { followPage } from '../harness/users/follow-page.ts';
 import type { SceneBed } from '../harness/scene-bed.ts';
 
 type Section = 'Enable the guard' | 'Scale down in steps' | 'Hibernate' | 'Resume' | 'Uninstall the guard';

@@ -2,7 +2,7 @@ import { expect } from '@jest/globals';
 
 import type { Bed } from '../../testbed/bed.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
-import { raftClusters } from '../harness/histories.ts';
+import { raftClusters } from '../harness/invariants/histories.ts';
 import { raftCluster, statefulSet, statusOf } from './fixture.ts';
 import type { Fixture } from './fixture.ts';
 import { create, label, mergePatch, remove, removeMany, scale } from './requests.ts';

@@ -3,12 +3,12 @@ import { expect } from '@jest/globals';
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { raftClusters } from './histories.ts';
-import type { RaftClusterObject, Seen } from './histories.ts';
-import type { MemberNames } from './member-names.ts';
-import { wasRefused, withoutRefusedRemovals } from './refusals.ts';
-import type { StoreRow } from './store-row.ts';
-import type { Store } from './store.ts';
+import { raftClusters } from './invariants/histories.ts';
+import type { RaftClusterObject, Seen } from './invariants/histories.ts';
+import type { MemberNames } from './stores/member-names.ts';
+import { wasRefused, withoutRefusedRemovals } from './invariants/refusals.ts';
+import type { StoreRow } from './run/store-row.ts';
+import type { Store } from './stores/store.ts';
 import type { Suite } from './suite.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

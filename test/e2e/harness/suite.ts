@@ -5,16 +5,16 @@ import { startBed } from '../../testbed/bed.ts';
 import { operatorBundle } from '../../testbed/build/operator-bundle.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import type { KubectlOptions } from '../../testbed/kubectl.ts';
-import { goldenFolder } from './golden-folder.ts';
-import { Histories } from './histories.ts';
-import { expectKubernetesVersion, kubernetesVersion } from './kubernetes-version.ts';
-import { OperatorProcess } from './operator-process.ts';
-import type { OperatorOptions, SceneOperator } from './operator-process.ts';
-import { PodPresence } from './pod-presence.ts';
+import { goldenFolder } from './snapshots/golden-folder.ts';
+import { Histories } from './invariants/histories.ts';
+import { expectKubernetesVersion, kubernetesVersion } from './run/kubernetes-version.ts';
+import { OperatorProcess } from './operator/operator-process.ts';
+import type { OperatorOptions, SceneOperator } from './operator/operator-process.ts';
+import { PodPresence } from './invariants/pod-presence.ts';
 import type { SceneBed } from './scene-bed.ts';
-import { raftClustersServed } from './served.ts';
-import { selectedServers } from './store-versions.ts';
-import type { SceneResult } from './summary.ts';
+import { raftClustersServed } from './setup/served.ts';
+import { selectedServers } from './run/store-versions.ts';
+import type { SceneResult } from './run/summary.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 

@@ -5,11 +5,11 @@ import type { Backend } from '../../scenarios/backend.ts';
 import { memberIds, type Script, type Setup } from '../../scenarios/script.ts';
 import { ARC_PORTS, hostOf } from '../../testbed/arc-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { cutOffLeader } from './cut-off-leader.ts';
+import { cutOffLeader } from './setup/cut-off-leader.ts';
 import type { RaftCluster, SpecOptions } from './raft-cluster.ts';
 import { scenario, type Scenario } from './scenario.ts';
 import type { Healthy, Scene } from './scene.ts';
-import type { Store, StoreOptions } from './store.ts';
+import type { Store, StoreOptions } from './stores/store.ts';
 
 interface Cluster extends Omit<Healthy, 'operator'> {
   /** One for each StatefulSet of the setup. `store` is the first. */

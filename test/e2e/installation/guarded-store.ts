@@ -1,5 +1,5 @@
-import { deletionsIn } from '../harness/deletions.ts';
-import type { Deletion } from '../harness/deletions.ts';
+import { deletionsIn } from '../harness/invariants/deletions.ts';
+import type { Deletion } from '../harness/invariants/deletions.ts';
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';

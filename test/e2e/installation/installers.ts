@@ -7,7 +7,7 @@ import packageJson from '../../../package.json' with { type: 'json' };
 import type { Bed } from '../../testbed/bed.ts';
 import { helm } from '../chart/helm.ts';
 import type { HelmSetup } from '../chart/helm.ts';
-import { followPage } from '../harness/follow-page.ts';
+import { followPage } from '../harness/users/follow-page.ts';
 import type { Installation } from './installation.ts';
 import type { Released } from './released-operator.ts';
 

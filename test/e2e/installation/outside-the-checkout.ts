@@ -8,7 +8,7 @@ import { admitOperatorPods } from '../../documents/operator-pods.ts';
 import { arcCluster } from '../../testbed/arc-cluster.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { raftClustersServed } from '../harness/served.ts';
+import { raftClustersServed } from '../harness/setup/served.ts';
 import { shell } from '../plugin/shell.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
 import { Installation } from './installation.ts';

@@ -9,7 +9,7 @@ import type { Bed } from '../../testbed/bed.ts';
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { followPage } from '../harness/follow-page.ts';
+import { followPage } from '../harness/users/follow-page.ts';
 import { accepted } from '../manifests/accepted.ts';
 import { documents } from '../manifests/kubectl.ts';
 import { manifest } from '../manifests/manifest.ts';

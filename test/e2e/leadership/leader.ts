@@ -2,7 +2,7 @@ import { expect } from '@jest/globals';
 
 import type { AuditEntry } from '../../testbed/audit-log.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import type { SceneOperator } from '../harness/operator-process.ts';
+import type { SceneOperator } from '../harness/operator/operator-process.ts';
 import type { Scene } from '../harness/scene.ts';
 
 /** An operator with leader election and the default Lease times, as its log and the audit log show it. */

@@ -3,10 +3,10 @@ import { expect } from '@jest/globals';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { evictions, guarded } from '../disruption/guarded.ts';
 import type { Guard } from '../disruption/guarded.ts';
-import { addHangingWebhook } from '../harness/hanging-webhook.ts';
+import { addHangingWebhook } from '../harness/setup/hanging-webhook.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 import { startClientGoLeader } from './client-go-leader.ts';
 import { Leader } from './leader.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { Guard } from '../disruption/guarded.ts';
-import type { HealthyNats } from '../harness/nats-scenario.ts';
+import type { HealthyNats } from '../harness/stores/nats-scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import type { Admin } from '../restart/admin.ts';

@@ -4,7 +4,7 @@ import { expect } from '@jest/globals';
 import { certificate } from '../../ports/self-signed.ts';
 import { etcdCluster, etcdImage } from '../../testbed/etcd-cluster.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import { credentials, secret } from './charts.ts';
 import type { User } from './user.ts';
 

@@ -4,10 +4,10 @@ import { expect } from '@jest/globals';
 
 import { manualManager } from '../../../src/api/manual-change.ts';
 import { sh } from '../../../src/api/shell.ts';
-import { raftClustersServed } from '../harness/served.ts';
+import { raftClustersServed } from '../harness/setup/served.ts';
 import { fluxApply } from './flux.ts';
 import type { User } from './user.ts';
-import { liftCommand } from '../harness/lift-commands.ts';
+import { liftCommand } from '../harness/users/lift-commands.ts';
 
 const manifestOf = ({ namespace }: User, spec: object = {}) => ({
   apiVersion: 'raftcluster.dev/v1alpha1',

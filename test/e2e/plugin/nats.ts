@@ -3,10 +3,10 @@ import { expect } from '@jest/globals';
 
 import { NATS_SECRETS } from '../../testbed/nats-accounts.ts';
 import { NATS_TLS, natsCluster } from '../../testbed/nats-cluster.ts';
-import { asNats } from '../harness/nats-store.ts';
-import type { NatsStore } from '../harness/nats-store.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
+import type { NatsStore } from '../harness/stores/nats-store.ts';
 import { Scene } from '../harness/scene.ts';
-import type { StoreOptions } from '../harness/store.ts';
+import type { StoreOptions } from '../harness/stores/store.ts';
 import { User } from './user.ts';
 
 const status = 'kubectl raft status sts/arc';

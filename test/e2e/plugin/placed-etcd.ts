@@ -2,7 +2,7 @@ import { etcdCluster } from '../../testbed/etcd-cluster.ts';
 import type { Pod } from '../../testbed/node-agent/pod.ts';
 import { bind } from '../../testbed/node-agent/scheduler.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import type { User } from './user.ts';
 
 const waitOptions = { timeout: 90_000, interval: 250 };

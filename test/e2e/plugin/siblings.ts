@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { etcdCluster } from '../../testbed/etcd-cluster.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import type { User } from './user.ts';
 
 /** One etcd with a StatefulSet for each zone. Only the RaftCluster shows that they belong together. */

@@ -2,7 +2,7 @@ import { admitOperatorPods } from '../../documents/operator-pods.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import { buildArcd } from '../../testbed/build/arcd.ts';
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
-import { raftClustersServed } from '../harness/served.ts';
+import { raftClustersServed } from '../harness/setup/served.ts';
 import { Suite } from '../harness/suite.ts';
 import { Installation } from '../installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../installation/operator-image.ts';

@@ -9,7 +9,7 @@ import { addBitnamiImage, bitnamiRelease } from '../charts/etcd.ts';
 import { openBaoManifests, openBaoToken } from '../charts/openbao.ts';
 import { rqliteRelease } from '../charts/rqlite.ts';
 import { Scene } from '../harness/scene.ts';
-import { operatorToken } from '../harness/vault-store.ts';
+import { operatorToken } from '../harness/stores/vault-store.ts';
 import { credentials, secret } from './charts.ts';
 import { User } from './user.ts';
 

@@ -5,7 +5,7 @@ import type { Manifest } from '../../testbed/kube-object.ts';
 import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { leaksIn } from '../harness/leaks.ts';
+import { leaksIn } from '../harness/invariants/leaks.ts';
 import { shell } from './shell.ts';
 import type { Variables } from './shell.ts';
 import type { Site } from './site.ts';

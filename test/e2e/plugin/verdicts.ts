@@ -7,7 +7,7 @@ import { arcCluster } from '../../testbed/arc-cluster.ts';
 import { etcdCluster } from '../../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { etcdVersion } from '../harness/etcd-version.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import type { User } from './user.ts';
 
 /** The path of a new user on real etcd, which the quickstart shows: preview, dead voters, `init`, removal. */

@@ -4,8 +4,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { FOUNDERS_BOOTSTRAP } from '../../testbed/etcd-startup.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import type { EditSet } from '../harness/edit-set.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import type { EditSet } from '../harness/stores/edit-set.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { expectNothingLeft, startAdministrator } from './site.ts';

@@ -4,8 +4,8 @@ import { expect } from '@jest/globals';
 import { ARCD_PORTS } from '../../testbed/emulated-cluster.ts';
 import { requestJson } from '../../testbed/request-json.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { measurePause } from '../harness/measure-pause.ts';
-import { repeated } from '../harness/repeated.ts';
+import { measurePause } from '../harness/traffic/measure-pause.ts';
+import { repeated } from '../harness/traffic/repeated.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
 

@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 
 import { holdFinalizer } from '../../../src/cli/replace/hold.ts';
 import { Guard } from '../disruption/guarded.ts';
-import type { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import type { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { Scene } from '../harness/scene.ts';
 import { joinExisting, underWrites } from './etcd.ts';
 import { Site } from './site.ts';

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { localFolder } from '../../testbed/node-agent/volumes.ts';
-import { repeated } from '../harness/repeated.ts';
+import { repeated } from '../harness/traffic/repeated.ts';
 import type { Scene } from '../harness/scene.ts';
 import type { Pvc } from './volumes.ts';
 

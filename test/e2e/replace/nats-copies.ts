@@ -4,11 +4,11 @@ import { expect } from '@jest/globals';
 import { loseBlock, SMALL_BLOCKS } from '../../testbed/nats-blocks.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard } from '../disruption/guarded.ts';
-import { measurePause } from '../harness/measure-pause.ts';
-import { asNats } from '../harness/nats-store.ts';
-import type { NatsStore } from '../harness/nats-store.ts';
-import type { NatsStream } from '../harness/nats-stream.ts';
-import { NatsUser } from '../harness/nats-user.ts';
+import { measurePause } from '../harness/traffic/measure-pause.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
+import type { NatsStore } from '../harness/stores/nats-store.ts';
+import type { NatsStream } from '../harness/traffic/nats-stream.ts';
+import { NatsUser } from '../harness/users/nats-user.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
 

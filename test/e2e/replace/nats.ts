@@ -2,8 +2,8 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { measurePause } from '../harness/measure-pause.ts';
-import { asNats } from '../harness/nats-store.ts';
+import { measurePause } from '../harness/traffic/measure-pause.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Site } from './site.ts';
 

@@ -2,8 +2,8 @@
 import { expect } from '@jest/globals';
 
 import type { Scene } from '../harness/scene.ts';
-import type { StoreOptions } from '../harness/store.ts';
-import { asVault } from '../harness/vault-store.ts';
+import type { StoreOptions } from '../harness/stores/store.ts';
+import { asVault } from '../harness/stores/vault-store.ts';
 import { Site } from './site.ts';
 
 async function start(scene: Scene, vault: StoreOptions['vault'] = {}): Promise<Site> {

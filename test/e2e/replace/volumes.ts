@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { NodeAgent } from '../../testbed/node-agent/agent.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { Provisioner } from '../harness/provisioner.ts';
+import { Provisioner } from '../harness/setup/provisioner.ts';
 import type { Scene } from '../harness/scene.ts';
 
 const waitOptions = { timeout: 60_000, interval: 500 };

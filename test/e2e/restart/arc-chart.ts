@@ -2,7 +2,7 @@ import { expect } from '@jest/globals';
 
 import { arcChart } from '../../testbed/arc-chart.ts';
 import type { Scene } from '../harness/scene.ts';
-import { Store } from '../harness/store.ts';
+import { Store } from '../harness/stores/store.ts';
 import type { Admin } from './admin.ts';
 
 const restart = 'kubectl raft restart sts/arc-writer sts/arc-reader sts/arc-compactor --yes --timeout=2m';

@@ -2,12 +2,12 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, Guard, onDeleteStrategy } from '../disruption/guarded.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { fewestRunning } from '../harness/fewest-running.ts';
-import { asNats } from '../harness/nats-store.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { fewestRunning } from '../harness/invariants/fewest-running.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import { asVault, operatorToken } from '../harness/vault-store.ts';
+import { asVault, operatorToken } from '../harness/stores/vault-store.ts';
 import type { Admin } from './admin.ts';
 
 const restart = 'kubectl raft restart sts/arc';

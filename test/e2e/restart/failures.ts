@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard, onDeleteStrategy } from '../disruption/guarded.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import type { Admin } from './admin.ts';

@@ -1,12 +1,12 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { ApiProxy } from '../harness/api-proxy.ts';
-import { operatorBehind } from '../harness/behind-proxy.ts';
+import { ApiProxy } from '../harness/operator/api-proxy.ts';
+import { operatorBehind } from '../harness/operator/behind-proxy.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
-import { removalIn } from '../harness/status-writes.ts';
+import { removalIn } from '../harness/operator/status-writes.ts';
 
 export const leaderChangesBefore = scenario(
   '18a: the leader changes between the reads and the DELETE',

@@ -1,9 +1,9 @@
-import { ApiProxy } from '../harness/api-proxy.ts';
-import { operatorBehind } from '../harness/behind-proxy.ts';
+import { ApiProxy } from '../harness/operator/api-proxy.ts';
+import { operatorBehind } from '../harness/operator/behind-proxy.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { removalIn, statusIn } from '../harness/status-writes.ts';
+import { removalIn, statusIn } from '../harness/operator/status-writes.ts';
 
 export const killedBeforeFence = killedAt(
   '19d: the operator is killed before it writes the record',

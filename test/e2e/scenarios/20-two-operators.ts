@@ -1,10 +1,10 @@
-import { ApiProxy } from '../harness/api-proxy.ts';
-import type { Write } from '../harness/api-proxy.ts';
-import { operatorBehind } from '../harness/behind-proxy.ts';
-import type { SceneOperator } from '../harness/operator-process.ts';
+import { ApiProxy } from '../harness/operator/api-proxy.ts';
+import type { Write } from '../harness/operator/api-proxy.ts';
+import { operatorBehind } from '../harness/operator/behind-proxy.ts';
+import type { SceneOperator } from '../harness/operator/operator-process.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { removalIn } from '../harness/status-writes.ts';
+import { removalIn } from '../harness/operator/status-writes.ts';
 
 // The other operator cannot know that nothing was sent, so it first verifies the paused operator's record.
 export const pausedBeforeSend = withPausedOperator(

@@ -4,7 +4,7 @@ import { waitUntil } from '../../testbed/wait-until.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 
 /** Matches both leaders, in either order. */
 const splitBrain =

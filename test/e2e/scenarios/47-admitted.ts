@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { longestOutage, watchAvailability } from '../harness/availability.ts';
+import { longestOutage, watchAvailability } from '../harness/traffic/availability.ts';
 import { scaleAndWait } from './47-member-first.ts';
 
 const size = 5;

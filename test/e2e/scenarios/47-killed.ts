@@ -1,17 +1,17 @@
 import { expect } from '@jest/globals';
 
-import { ApiProxy } from '../harness/api-proxy.ts';
-import type { Write } from '../harness/api-proxy.ts';
-import { leastTolerance } from '../harness/least-tolerance.ts';
-import { OperatorKiller } from '../harness/operator-killer.ts';
+import { ApiProxy } from '../harness/operator/api-proxy.ts';
+import type { Write } from '../harness/operator/api-proxy.ts';
+import { leastTolerance } from '../harness/invariants/least-tolerance.ts';
+import { OperatorKiller } from '../harness/operator/operator-killer.ts';
 import type { SpecOptions } from '../harness/raft-cluster.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
-import { statusIn } from '../harness/status-writes.ts';
-import type { Store, StoreOptions } from '../harness/store.ts';
-import { longestOutage, watchAvailability } from '../harness/availability.ts';
+import { statusIn } from '../harness/operator/status-writes.ts';
+import type { Store, StoreOptions } from '../harness/stores/store.ts';
+import { longestOutage, watchAvailability } from '../harness/traffic/availability.ts';
 
 /** The step that a write belongs to, if any. */
 function stepIn(write: Write): string | undefined {

@@ -4,7 +4,7 @@ import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
-import { longestOutage, watchAvailability } from '../harness/availability.ts';
+import { longestOutage, watchAvailability } from '../harness/traffic/availability.ts';
 import { scaleAndWait } from './47-member-first.ts';
 
 /**

@@ -4,7 +4,7 @@ import { enforced, guard } from '../guard/scaling.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { longestOutage, watchAvailability } from '../harness/availability.ts';
+import { longestOutage, watchAvailability } from '../harness/traffic/availability.ts';
 
 /** Sets the RaftCluster's replicas, and waits for the Scaled condition. */
 export async function scaleAndWait(scene: Scene, replicas: number): Promise<void> {

@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { blocksOf } from '../../documents/pages.ts';
-import { followPage } from '../harness/follow-page.ts';
+import { followPage } from '../harness/users/follow-page.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 

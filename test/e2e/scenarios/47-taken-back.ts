@@ -3,13 +3,13 @@ import { expect } from '@jest/globals';
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { enforced, guard } from '../guard/scaling.ts';
-import { EtcdUser } from '../harness/etcd-user.ts';
+import { EtcdUser } from '../harness/users/etcd-user.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
-import { runAsUser } from '../harness/runbook.ts';
+import { runAsUser } from '../harness/users/runbook.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import type { StoreOptions } from '../harness/store.ts';
+import type { StoreOptions } from '../harness/stores/store.ts';
 import { scaleAndWait } from './47-member-first.ts';
 
 export const overruledAndRestored = scenario(

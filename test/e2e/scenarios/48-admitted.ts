@@ -1,4 +1,4 @@
-import { onDisks } from '../harness/on-disks.ts';
+import { onDisks } from '../harness/setup/on-disks.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import { scaleAndWait } from './47-member-first.ts';

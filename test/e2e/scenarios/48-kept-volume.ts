@@ -1,6 +1,6 @@
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
-import { EtcdUser } from '../harness/etcd-user.ts';
-import { healthyWithDisks, replaceVolumes, volumeOf } from '../harness/on-disks.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
+import { EtcdUser } from '../harness/users/etcd-user.ts';
+import { healthyWithDisks, replaceVolumes, volumeOf } from '../harness/setup/on-disks.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';

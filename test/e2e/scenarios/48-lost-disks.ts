@@ -1,13 +1,13 @@
 import { expect } from '@jest/globals';
 
-import { ApiProxy } from '../harness/api-proxy.ts';
-import type { Write } from '../harness/api-proxy.ts';
-import { OperatorKiller } from '../harness/operator-killer.ts';
-import { onDisks } from '../harness/on-disks.ts';
+import { ApiProxy } from '../harness/operator/api-proxy.ts';
+import type { Write } from '../harness/operator/api-proxy.ts';
+import { OperatorKiller } from '../harness/operator/operator-killer.ts';
+import { onDisks } from '../harness/setup/on-disks.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { statusIn } from '../harness/status-writes.ts';
+import { statusIn } from '../harness/operator/status-writes.ts';
 
 /** In any order, because two removals that are due together can go either way. */
 function expectDeletesOf(scene: Scene, expected: readonly string[]): void {

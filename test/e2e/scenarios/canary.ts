@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 
-import { leaksIn } from '../harness/leaks.ts';
-import { httpOutputs, processOutputs } from '../harness/outputs.ts';
+import { leaksIn } from '../harness/invariants/leaks.ts';
+import { httpOutputs, processOutputs } from '../harness/operator/outputs.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 

@@ -4,12 +4,12 @@ import { globSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
-import { EtcdUser } from '../harness/etcd-user.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
-import { asNats } from '../harness/nats-store.ts';
+import { EtcdUser } from '../harness/users/etcd-user.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
-import { ScreenUser } from '../harness/screen-user.ts';
+import { ScreenUser } from '../harness/users/screen-user.ts';
 
 export const scaledToOne = scenario('screen: 3→1 without an operator, and back', async (scene) => {
   const [store, user] = await Promise.all([scene.store(3), ScreenUser.in(scene)]);

@@ -3,15 +3,15 @@ import { expect } from '@jest/globals';
 
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { bothGuards, guarded } from '../disruption/guarded.ts';
-import { AcknowledgedWrites } from '../harness/acknowledged-writes.ts';
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
-import { EtcdStore } from '../harness/etcd-store.ts';
-import { repeated } from '../harness/repeated.ts';
-import { runAsUser } from '../harness/runbook.ts';
+import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
+import { EtcdStore } from '../harness/stores/etcd-store.ts';
+import { repeated } from '../harness/traffic/repeated.ts';
+import { runAsUser } from '../harness/users/runbook.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 import { shell, userEnvironment } from '../plugin/shell.ts';
 
 const observed = { removal: { mode: 'Observe' } } as const;

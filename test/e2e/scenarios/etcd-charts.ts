@@ -2,10 +2,10 @@
 import { expect } from '@jest/globals';
 
 import { enforced, guard, scaled } from '../guard/scaling.ts';
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
-import { EtcdUser, messagesIn } from '../harness/etcd-user.ts';
-import { Provisioner } from '../harness/provisioner.ts';
-import { volumeOf } from '../harness/on-disks.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
+import { EtcdUser, messagesIn } from '../harness/users/etcd-user.ts';
+import { Provisioner } from '../harness/setup/provisioner.ts';
+import { volumeOf } from '../harness/setup/on-disks.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';

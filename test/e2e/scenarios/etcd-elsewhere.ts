@@ -1,10 +1,10 @@
 /** Members that run outside the StatefulSets of the RaftCluster. */
 import { expect } from '@jest/globals';
 
-import { joiningByIp, withSecondScene } from '../harness/elsewhere.ts';
-import { EtcdUser, messagesIn } from '../harness/etcd-user.ts';
-import { statusScreens } from '../harness/plugin-screen.ts';
-import { runAsUser } from '../harness/runbook.ts';
+import { joiningByIp, withSecondScene } from '../harness/setup/elsewhere.ts';
+import { EtcdUser, messagesIn } from '../harness/users/etcd-user.ts';
+import { statusScreens } from '../harness/users/plugin-screen.ts';
+import { runAsUser } from '../harness/users/runbook.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';

@@ -1,10 +1,10 @@
 /** A desired etcd pod loses its volume, and a user restores its vote by following the runbook or the status. */
 import { expect } from '@jest/globals';
 
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
-import { EtcdUser } from '../harness/etcd-user.ts';
-import { healthyWithDisks, replaceVolumes } from '../harness/on-disks.ts';
-import { Provisioner } from '../harness/provisioner.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
+import { EtcdUser } from '../harness/users/etcd-user.ts';
+import { healthyWithDisks, replaceVolumes } from '../harness/setup/on-disks.ts';
+import { Provisioner } from '../harness/setup/provisioner.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';

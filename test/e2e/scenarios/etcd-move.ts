@@ -1,13 +1,13 @@
 import { expect } from '@jest/globals';
 
 import { blocksOf } from '../../documents/pages.ts';
-import { slowToCampaign } from '../harness/elsewhere.ts';
-import { EtcdUser } from '../harness/etcd-user.ts';
-import { everyGuard, installDisruptionGuard } from '../harness/every-guard.ts';
+import { slowToCampaign } from '../harness/setup/elsewhere.ts';
+import { EtcdUser } from '../harness/users/etcd-user.ts';
+import { everyGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scene } from '../harness/scene.ts';
-import { TwoClusters } from '../harness/two-clusters.ts';
+import { TwoClusters } from '../harness/setup/two-clusters.ts';
 
 const page = 'docs/guides/move-between-clusters.md';
 const voters = ['etcd-0', 'etcd-1', 'etcd-2'];

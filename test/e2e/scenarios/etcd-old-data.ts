@@ -1,7 +1,7 @@
 /** A removed etcd member cannot restart on its data. These scenarios scale back up by following the status. */
 import { expect } from '@jest/globals';
 
-import { EtcdUser, messagesIn } from '../harness/etcd-user.ts';
+import { EtcdUser, messagesIn } from '../harness/users/etcd-user.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import { scaleAndWait } from './47-member-first.ts';

@@ -1,9 +1,9 @@
 import { expect } from '@jest/globals';
 
 import { Guard } from '../disruption/guarded.ts';
-import { EtcdUser } from '../harness/etcd-user.ts';
-import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
-import { pasteSection, runAsUser } from '../harness/runbook.ts';
+import { EtcdUser } from '../harness/users/etcd-user.ts';
+import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
+import { pasteSection, runAsUser } from '../harness/users/runbook.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 

@@ -6,8 +6,8 @@ import type { Certificate } from '../../ports/self-signed.ts';
 import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { EtcdAccess } from '../../testbed/etcd-node.ts';
-import { leaksIn } from '../harness/leaks.ts';
-import { httpOutputs, processOutputs } from '../harness/outputs.ts';
+import { leaksIn } from '../harness/invariants/leaks.ts';
+import { httpOutputs, processOutputs } from '../harness/operator/outputs.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 

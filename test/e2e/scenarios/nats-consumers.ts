@@ -1,7 +1,7 @@
 /** Direct scale-downs of NATS after which a plain removal would reset consumers that have one replica. */
 import { expect } from '@jest/globals';
 
-import { type HealthyNats, healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { type HealthyNats, healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 
 export const consumerLeaves = onNats('2.15', 'consumers: the only copy is on the leaving pod', async (scene) => {

@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { NATS_ACCOUNTS, NATS_SECRETS, testUserOf } from '../../testbed/nats-accounts.ts';
 import { calloutSettings } from '../../testbed/nats-jwt.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';

@@ -1,8 +1,8 @@
 import { expect } from '@jest/globals';
 
 import { bothGuards, guarded } from '../disruption/guarded.ts';
-import type { EditSet } from '../harness/edit-set.ts';
-import { asNats, natsAdmin } from '../harness/nats-store.ts';
+import type { EditSet } from '../harness/stores/edit-set.ts';
+import { asNats, natsAdmin } from '../harness/stores/nats-store.ts';
 import { ids } from '../harness/scene.ts';
 import { adminOf } from '../restart/admin.ts';
 

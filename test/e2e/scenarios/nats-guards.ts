@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, evictions, guarded } from '../disruption/guarded.ts';
 import { enforced, guard as enableScaleDownGuard, runSuggested, scaled, sizes } from '../guard/scaling.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 

@@ -1,7 +1,7 @@
 /** Removals of NATS servers that take effect, or could, while the server runs. */
 import { expect } from '@jest/globals';
 
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 

@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 
 import { NATS_SECRETS } from '../../testbed/nats-accounts.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { ids } from '../harness/scene.ts';
 
 export const plannedUnderWrites = onNats('2.15', 'planned: 5→3 under writes, and back up', async (scene) => {

@@ -1,10 +1,10 @@
 import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
-import { asNats, type NatsStore } from '../harness/nats-store.ts';
-import { Runbook } from '../harness/runbook.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
+import { asNats, type NatsStore } from '../harness/stores/nats-store.ts';
+import { Runbook } from '../harness/users/runbook.ts';
 import type { Scene } from '../harness/scene.ts';
-import { ScreenUser } from '../harness/screen-user.ts';
+import { ScreenUser } from '../harness/users/screen-user.ts';
 
 const replicated = ['ORDERS', 'KV_carts', 'INVOICES', 'KV_rates'];
 

@@ -4,9 +4,9 @@ import { expect } from '@jest/globals';
 import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { testUserOf } from '../../testbed/nats-accounts.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { type HealthyNats, healthyNats, onNats } from '../harness/nats-scenario.ts';
-import type { NatsStream, StreamPlan } from '../harness/nats-stream.ts';
-import { runAsUser } from '../harness/runbook.ts';
+import { type HealthyNats, healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
+import type { NatsStream, StreamPlan } from '../harness/traffic/nats-stream.ts';
+import { runAsUser } from '../harness/users/runbook.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 
 const [kib, mib, gib] = [2 ** 10, 2 ** 20, 2 ** 30];

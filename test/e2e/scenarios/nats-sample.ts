@@ -4,8 +4,8 @@ import { expect } from '@jest/globals';
 import { parse } from 'yaml';
 
 import { NATS_SECRETS } from '../../testbed/nats-accounts.ts';
-import { followPage, runScript } from '../harness/follow-page.ts';
-import { onNats } from '../harness/nats-scenario.ts';
+import { followPage, runScript } from '../harness/users/follow-page.ts';
+import { onNats } from '../harness/stores/nats-scenario.ts';
 import type { SpecOptions } from '../harness/raft-cluster.ts';
 
 const page = 'docs/stores/nats.md';

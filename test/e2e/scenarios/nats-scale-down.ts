@@ -2,8 +2,8 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
-import { asNats } from '../harness/nats-store.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 
 export const deadServersEvacuated = onNats('2.15', 'dead servers: 5→3 evacuates and removes both', async (scene) => {

@@ -2,8 +2,8 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { DeletionGuard, deletionGuarded } from '../harness/deletion-guard.ts';
-import { type HealthyNats, healthyNats, onNats } from '../harness/nats-scenario.ts';
+import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
+import { type HealthyNats, healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 

@@ -1,12 +1,12 @@
 import { expect } from '@jest/globals';
 
 import { NATS_TLS } from '../../testbed/nats-cluster.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
-import type { HealthyNats } from '../harness/nats-scenario.ts';
-import { natsAdmin } from '../harness/nats-store.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
+import type { HealthyNats } from '../harness/stores/nats-scenario.ts';
+import { natsAdmin } from '../harness/stores/nats-store.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import type { StoreOptions } from '../harness/store.ts';
+import type { StoreOptions } from '../harness/stores/store.ts';
 
 type Admin = Record<string, unknown>;
 

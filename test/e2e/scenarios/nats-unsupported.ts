@@ -3,11 +3,11 @@ import { expect } from '@jest/globals';
 import { jwtSettings } from '../../testbed/nats-jwt.ts';
 import { natsSecrets, testUserOf } from '../../testbed/nats-accounts.ts';
 import { natsCluster } from '../../testbed/nats-cluster.ts';
-import { asNats } from '../harness/nats-store.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
-import type { StoreOptions } from '../harness/store.ts';
+import type { StoreOptions } from '../harness/stores/store.ts';
 
 export const natsWithoutJetStream = unsupported('JetStream is off', () => ({ jetStream: false }), {
   reason: 'NotClustered',

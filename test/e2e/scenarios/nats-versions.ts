@@ -6,9 +6,9 @@ import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { NATS_IMAGE } from '../../testbed/nats-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, guarded } from '../disruption/guarded.ts';
-import { healthyNats, onNats } from '../harness/nats-scenario.ts';
-import type { NatsStore } from '../harness/nats-store.ts';
-import { runAsUser } from '../harness/runbook.ts';
+import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
+import type { NatsStore } from '../harness/stores/nats-store.ts';
+import { runAsUser } from '../harness/users/runbook.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 

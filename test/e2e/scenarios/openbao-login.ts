@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { runScript } from '../harness/follow-page.ts';
+import { runScript } from '../harness/users/follow-page.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';

@@ -4,7 +4,7 @@ import { waitUntil } from '../../testbed/wait-until.ts';
 import { enforced, minSafeReplicasOf, guard, scaled } from '../guard/scaling.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { asVault } from '../harness/vault-store.ts';
+import { asVault } from '../harness/stores/vault-store.ts';
 
 export const guardedWhileSealed = scenario('guard: 3→2 is refused while a remaining pod is sealed', async (scene) => {
   const healthy = await scene.healthy(3, enforced);

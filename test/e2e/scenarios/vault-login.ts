@@ -6,8 +6,8 @@ import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
-import { asVault, operatorToken } from '../harness/vault-store.ts';
-import { followLoginGuide, type TokenLifetime } from '../harness/vault-login-guide.ts';
+import { asVault, operatorToken } from '../harness/stores/vault-store.ts';
+import { followLoginGuide, type TokenLifetime } from '../harness/users/vault-login-guide.ts';
 
 const rolePath = 'auth/kubernetes/role/raftcluster-operator';
 const waitOptions = { timeout: 90_000, interval: 250 };

@@ -4,7 +4,7 @@ import { VAULT_PORTS } from '../../testbed/vault-cluster.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { ids, type Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { asVault, operatorToken, type VaultStore } from '../harness/vault-store.ts';
+import { asVault, operatorToken, type VaultStore } from '../harness/stores/vault-store.ts';
 
 export const oldData = scenario(
   'redacted and shared addresses: a removed pod returns on its old data',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { scenario } from '../harness/scenario.ts';
-import { asVault } from '../harness/vault-store.ts';
+import { asVault } from '../harness/stores/vault-store.ts';
 
 const page = new URL('../../../docs/stores/vault.md', import.meta.url);
 /** Polls are 10 s apart, and one has ended after this long without a request. Milliseconds. */

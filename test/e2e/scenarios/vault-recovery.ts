@@ -5,14 +5,14 @@ import { join } from 'node:path';
 
 import { nameIn } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import { DeletionGuard } from '../harness/deletion-guard.ts';
-import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/every-guard.ts';
-import { Runbook, runAsUser } from '../harness/runbook.ts';
+import { DeletionGuard } from '../harness/setup/deletion-guard.ts';
+import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
+import { Runbook, runAsUser } from '../harness/users/runbook.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
-import { ScreenUser } from '../harness/screen-user.ts';
-import { asVault, operatorToken, type VaultStore } from '../harness/vault-store.ts';
+import { ScreenUser } from '../harness/users/screen-user.ts';
+import { asVault, operatorToken, type VaultStore } from '../harness/stores/vault-store.ts';
 
 const page = 'docs/runbooks/recover-vault.md';
 const waitOptions = { timeout: 60_000, interval: 1000 };

@@ -10,8 +10,8 @@ import { VAULT_PORTS } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import { followLoginGuide } from '../harness/vault-login-guide.ts';
-import { asVault, operatorToken } from '../harness/vault-store.ts';
+import { followLoginGuide } from '../harness/users/vault-login-guide.ts';
+import { asVault, operatorToken } from '../harness/stores/vault-store.ts';
 
 export const sealedPods = scenario('setNodeId: one pod is sealed, then a second, then 3→2', async (scene) => {
   const healthy = await scene.healthy(3, {}, { vault: { setNodeId: true } });

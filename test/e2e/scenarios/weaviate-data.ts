@@ -7,7 +7,7 @@ import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
-import type { Store } from '../harness/store.ts';
+import type { Store } from '../harness/stores/store.ts';
 
 export const dataSurvives = scenario('data: 3→2→3 in Automatic mode returns every object', async (scene) => {
   const { store, raft } = await scene.healthy(3);

@@ -3,7 +3,7 @@ import { expect } from '@jest/globals';
 import { metricCatalogue } from '../../../src/telemetry/metric-catalogue.ts';
 import { seriesIn } from '../../telemetry/exposed.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
-import type { SceneOperator } from '../harness/operator-process.ts';
+import type { SceneOperator } from '../harness/operator/operator-process.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import { expectStatusPages } from './status-pages.ts';

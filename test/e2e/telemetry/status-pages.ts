@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 
-import type { SceneOperator } from '../harness/operator-process.ts';
+import type { SceneOperator } from '../harness/operator/operator-process.ts';
 
 /** The leader and the standby serve the same status page, apart from their role, and it contains no secret. */
 export async function expectStatusPages(

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serialize } from 'node:v8';
 
-import { raftClusters } from '../../e2e/harness/histories.ts';
+import { raftClusters } from '../../e2e/harness/invariants/histories.ts';
 import { Scene } from '../../e2e/harness/scene.ts';
 import { Suite } from '../../e2e/harness/suite.ts';
 import { allLive, startCluster, testBedBackend } from '../../e2e/harness/test-bed-backend.ts';

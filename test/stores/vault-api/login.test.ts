@@ -6,7 +6,7 @@ import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
 import { login } from '../../../src/stores/vault-api/driver.ts';
-import { leaksIn } from '../../e2e/harness/leaks.ts';
+import { leaksIn } from '../../e2e/harness/invariants/leaks.ts';
 import { advised } from '../advised.ts';
 import { nodeOf } from '../openbao/fake-openbao.ts';
 import { readRecordings } from '../recorded.ts';

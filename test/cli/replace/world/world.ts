@@ -5,7 +5,7 @@ import type { ReplaceFlags } from '../../../../src/cli/commands/replace.ts';
 import type { Session } from '../../../../src/cli/kube/session.ts';
 import type { Clock } from '../../../../src/ports/clock.ts';
 import { scriptDeclaration } from '../../../testbed/etcd-startup.ts';
-import { screen } from '../../screen.ts';
+import { screen } from '../../report/screen.ts';
 import { ApiServer, store } from './api-server.ts';
 import type { Writer } from './api-server.ts';
 import { Controllers, setStatus } from './controllers.ts';

@@ -8,7 +8,7 @@ import { messagesMissing } from '../../../../src/api/replica-problems.ts';
 import type { ReportData } from '../../../../src/cli/report/data.ts';
 import { loseBlock, SMALL_BLOCKS } from '../../../testbed/nats-blocks.ts';
 import { waitUntil } from '../../../testbed/wait-until.ts';
-import { asNats } from '../../harness/nats-store.ts';
+import { asNats } from '../../harness/stores/nats-store.ts';
 import { ids } from '../../harness/scene.ts';
 import type { Scene } from '../../harness/scene.ts';
 import { Site } from '../../replace/site.ts';
