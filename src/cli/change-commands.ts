@@ -1,32 +1,36 @@
 import type { Command } from 'commander';
 
 import type { HandoverFlags } from './bypass/handover.ts';
-import { changeEach, dryRunResult, select } from './change/raft-clusters.ts';
-import type { Selected, SelectionFlags, WaitFlags } from './change/raft-clusters.ts';
+import { changeEach, dryRunResult, selectRaftClusters } from './change/raft-clusters.ts';
+import type { SelectedRaftCluster, SelectionFlags, WaitFlags } from './change/raft-clusters.ts';
 import { bypassGuard } from './commands/bypass.ts';
 import type { BypassFlags } from './commands/bypass.ts';
 import { liftGuard, restoreGuard } from './commands/guard.ts';
 import { reconcile } from './commands/reconcile.ts';
 import { resume, suspend } from './commands/suspend.ts';
 import { parseTimeout } from './io/arguments.ts';
-import type { Verdict } from './io/outcome.ts';
+import type { CommandOutcome } from './io/outcome.ts';
 import type { Session } from './kube/session.ts';
 
 /** Runs a command against the cluster, and keeps its verdict for the exit code. */
-type Connected = (command: (session: Session) => Promise<Verdict>) => Promise<void>;
+type Connected = (command: (session: Session) => Promise<CommandOutcome>) => Promise<void>;
 
 type Flags = WaitFlags & HandoverFlags;
-type Action = (session: Session, clusters: readonly Selected[], flags: Flags) => Promise<Verdict>;
+type ChangeHandler = (
+  session: Session,
+  clusters: readonly SelectedRaftCluster[],
+  flags: Flags,
+) => Promise<CommandOutcome>;
 
 /** For an action whose dry run has nothing to report. */
-function unlessDryRun(action: Action): Action {
+function unlessDryRun(action: ChangeHandler): ChangeHandler {
   return async (session, clusters, flags) =>
     flags.dryRun ? changeEach(session, clusters, async () => dryRunResult()) : action(session, clusters, flags);
 }
 
 /** Adds the commands that change RaftClusters. */
 export function addChangeCommands(program: Command, connected: Connected): void {
-  const add = (parent: Command, name: string, description: string, action: Action): Command =>
+  const add = (parent: Command, name: string, description: string, action: ChangeHandler): Command =>
     parent
       .command(name)
       .description(description)
@@ -35,7 +39,7 @@ export function addChangeCommands(program: Command, connected: Connected): void 
       .option('-A, --all-namespaces', 'With --all, those of every namespace')
       .option('--dry-run', 'Only print which RaftClusters would be changed')
       .action(async (names: string[], flags: SelectionFlags & Flags) =>
-        connected(async (session) => action(session, await select(session, names, flags), flags)),
+        connected(async (session) => action(session, await selectRaftClusters(session, names, flags), flags)),
       );
   const confirming = (command: Command): Command => command.option('-y, --yes', 'Accept the risks without a prompt');
   const waiting = (command: Command): Command =>
@@ -55,7 +59,7 @@ export function addChangeCommands(program: Command, connected: Connected): void 
     .option('-y, --yes', 'Accept the risks without a prompt')
     .option('--timeout <duration>', 'How long to wait for the operator, or 0 for no limit (default: 1m)', parseTimeout)
     .action(async (name: string, flags: BypassFlags) =>
-      connected(async (session) => bypassGuard(session, await select(session, [name], {}), flags)),
+      connected(async (session) => bypassGuard(session, await selectRaftClusters(session, [name], {}), flags)),
     );
   confirming(add(guard, 'lift', 'Turn the guard off until it is restored, at the risk of quorum', liftGuard));
   waiting(

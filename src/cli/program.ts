@@ -36,7 +36,7 @@ import { statusOfAll } from './commands/status-all.ts';
 import { version } from './commands/version.ts';
 import { verbatim } from './io/layout.ts';
 import { CommandError, exitCodes, messageOf } from './io/outcome.ts';
-import type { Verdict } from './io/outcome.ts';
+import type { CommandOutcome } from './io/outcome.ts';
 import { clusterFlags } from './io/repeated-flags.ts';
 import { addConnectionFlags, completeBooleanFlags } from './kube/connection-flags.ts';
 import { formatOf, openSession, outputs } from './kube/session.ts';
@@ -57,7 +57,7 @@ Exit status: 0 healthy, 1 findings, 2 unknown or an error.`;
 
 /** Runs one command line and returns its exit code. Never throws. */
 export async function run(args: readonly string[], host: Host): Promise<number> {
-  let verdict: Verdict = 'healthy';
+  let verdict: CommandOutcome = 'healthy';
   const program = programOf(host, (result) => (verdict = result));
   if (args[0] === '__complete') {
     const lines = await complete(program, args.slice(1), (flags) => {
@@ -81,11 +81,11 @@ export async function run(args: readonly string[], host: Host): Promise<number> 
 }
 
 /** Every command and flag. docs/reference/plugin.md is generated from these. A command passes its verdict to `conclude`. */
-export function programOf(host: Host, conclude: (verdict: Verdict) => void): Command {
+export function programOf(host: Host, conclude: (verdict: CommandOutcome) => void): Command {
   const program = addConnectionFlags(createProgram(host));
   program.hook('preAction', () => host.terminal.repeatInCommands(clusterFlags(program.opts())));
   const connect = async (): Promise<Session> => openSession(program.opts<GlobalFlags>(), host);
-  const connected = async (command: (session: Session) => Promise<Verdict>): Promise<void> => {
+  const connected = async (command: (session: Session) => Promise<CommandOutcome>): Promise<void> => {
     conclude(await command(await connect()));
   };
 

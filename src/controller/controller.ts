@@ -6,7 +6,7 @@ import type { Metrics, Sample, Sampled } from '../ports/metrics.ts';
 import { clustersIn } from './budgets/budget-scope.ts';
 import type { BudgetScope } from './budgets/budget-scope.ts';
 import { usesBudgets } from './budgets/budget.ts';
-import { changeOf, setsOf } from './cache/caches.ts';
+import { beforeAndAfter, setsOf } from './cache/caches.ts';
 import type { Caches } from './cache/caches.ts';
 import { isSameIntent, isSameRemovalRecord, StaleReadError } from './cache/changes.ts';
 import type { MemoryStore } from './cache/memory-store.ts';
@@ -125,7 +125,7 @@ export class Controller {
 
   /** Ignores the operator's own status writes. A spec change also queues RaftClusters that share a StatefulSet. */
   onCluster(event: StoreEvent<CachedCluster>): void {
-    const { before, after } = changeOf(event);
+    const { before, after } = beforeAndAfter(event);
     this.#options.caches.indexCluster(event);
     if (this.#isSynced) this.#options.waker.review(event.object, before);
     // Another status may have overwritten a raised `minSafeReplicas`.
@@ -142,14 +142,14 @@ export class Controller {
   }
 
   onSet(event: StoreEvent<CachedSet>): void {
-    const { before, after } = changeOf(event);
+    const { before, after } = beforeAndAfter(event);
     this.#options.memories.onSet(event);
     const mayCauseAbsence = !before || !after || !isSameRange(before, after);
     this.#enqueueForSets(event.object.namespace, [event.object.name], { isDebounced: true, mayCauseAbsence });
   }
 
   onPod(event: StoreEvent<CachedPod>): void {
-    const { before, after } = changeOf(event);
+    const { before, after } = beforeAndAfter(event);
     this.#options.caches.indexPod(event);
     this.#options.memories.onPod(event);
     if (!this.#isSynced || (before && after && isSamePod(before, after))) return;

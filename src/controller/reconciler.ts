@@ -1,7 +1,7 @@
 import type { KubeClient } from '../kube/kube-client.ts';
 import { mayBeAbsent } from '../membership/assess/absences.ts';
 import { buildContext } from '../membership/assess/build-context.ts';
-import type { Environment } from '../membership/assess/build-context.ts';
+import type { DecisionOptions } from '../membership/assess/build-context.ts';
 import { decide } from '../membership/decide.ts';
 import type { Decision } from '../membership/decide.ts';
 import { intentOf } from '../membership/model/action.ts';
@@ -269,7 +269,7 @@ export class Reconciler {
   }
 
   /** The other arguments of `decide`. Use them in the same turn of the event loop, because events change the memory. */
-  #inputs(cluster: CachedCluster): [Memory, Moment, Environment] {
+  #inputs(cluster: CachedCluster): [Memory, Moment, DecisionOptions] {
     const { memories, accesses, clock, holder } = this.#options;
     const traits = accesses.traitsOf(cluster);
     return [memories.getOrCreate(cluster, traits.maxRequestLifetime), clock.now(), { traits, holder }];

@@ -11,7 +11,7 @@ import { at, field, isVersioned, received, textAt, type KubeObject } from './kub
 import { KubeTransport } from './kube-transport.ts';
 import type * as k8s from './models.ts';
 import { describeTarget, pathOf, pods, selfSubjectReviews, serviceAccounts } from './resource.ts';
-import type { Query, Resource, Target } from './resource.ts';
+import type { Query, Resource, RequestTarget } from './resource.ts';
 
 export interface CallOptions {
   /** Milliseconds for the whole call. Defaults to 10 s. */
@@ -46,7 +46,7 @@ export interface Selection {
   readonly fieldSelector?: string | undefined;
 }
 
-export interface Page<T = KubeObject> {
+export interface ListPage<T = KubeObject> {
   readonly items: readonly T[];
   readonly resourceVersion: string;
   /** The continue token. Absent on the last page. */
@@ -86,7 +86,7 @@ export class KubeClient {
       readonly from?: string | undefined;
     },
     options?: CallOptions,
-  ): Promise<Page<T>> {
+  ): Promise<ListPage<T>> {
     const { namespace, labelSelector, fieldSelector, limit, from } = page;
     const query = { limit, labelSelector, fieldSelector, continue: from };
     const list = await this.#call('GET', resource, { namespace }, { options, query });
@@ -171,7 +171,7 @@ export class KubeClient {
 
   async patch<T extends KubeObject, Body extends Patch<T>>(
     resource: Resource<T>,
-    key: ObjectKey & Pick<Target, 'subresource'>,
+    key: ObjectKey & Pick<RequestTarget, 'subresource'>,
     patch: Exact<Body, Patch<T>>,
     options?: PatchOptions,
   ): Promise<T> {
@@ -230,7 +230,7 @@ export class KubeClient {
   async #call<T extends KubeObject>(
     method: HttpRequest['method'],
     resource: Resource<T>,
-    target: Target,
+    target: RequestTarget,
     call: Call,
   ): Promise<T> {
     const what = `${method} ${describeTarget(resource, target)}`;
@@ -244,7 +244,12 @@ export class KubeClient {
   }
 
   /** Posts an object that is not stored, and returns the status of the response. */
-  async #review<Status>(resource: Resource, target: Target, body: { readonly status?: Status }, options?: CallOptions) {
+  async #review<Status>(
+    resource: Resource,
+    target: RequestTarget,
+    body: { readonly status?: Status },
+    options?: CallOptions,
+  ) {
     const what = `POST ${describeTarget(resource, target)}`;
     const response = await this.#send(what, 'POST', resource, target, { options, body });
     return { what, status: received<typeof body>(parse(response.body))?.status };
@@ -254,7 +259,7 @@ export class KubeClient {
     what: string,
     method: HttpRequest['method'],
     resource: Resource,
-    target: Target,
+    target: RequestTarget,
     { options, query, body, type = 'application/json' }: Call,
   ): Promise<HttpResponse> {
     return this.#transport.send({

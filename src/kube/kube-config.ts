@@ -4,7 +4,7 @@ import { proxyFromEnvironment } from '../http/proxy-from-environment.ts';
 import type { Environment } from '../http/proxy-from-environment.ts';
 import { createClock } from '../ports/clock.ts';
 import type { Launcher } from './config/credential-programs.ts';
-import { Credentials } from './config/credentials.ts';
+import { KubeCredentials } from './config/credentials.ts';
 import type { Authorization } from './config/credentials.ts';
 import { KubeconfigError } from './config/files.ts';
 import { select } from './config/select.ts';
@@ -61,13 +61,13 @@ async function open(flags: Overrides, launcher: Launcher, serviceAccount: string
   const url = parseServer(selected.cluster.server);
   const server = url.origin + url.pathname.replace(/\/+$/, '');
   const proxy = validateProxy(selected.cluster['proxy-url'] || proxyFromEnvironment(server, launcher.env));
-  let credentials = new Credentials(selected, url, launcher);
+  let credentials = new KubeCredentials(selected, url, launcher);
 
   const load = async (fresh: boolean): Promise<Authorization> => {
     if (fresh) {
       const { context } = selected.names;
       selected = reread(selected, () => select({ ...flags, context }, launcher.env, serviceAccount));
-      credentials = new Credentials(selected, url, launcher);
+      credentials = new KubeCredentials(selected, url, launcher);
     }
     return credentials.authorize();
   };

@@ -45,7 +45,7 @@ export function clusterScoped<T extends KubeObject>(group: string, plural: strin
 }
 
 /** The target of a request. Without a name it is the collection, and without a namespace it covers all namespaces. */
-export interface Target {
+export interface RequestTarget {
   readonly namespace?: string | undefined;
   readonly name?: string;
   readonly subresource?: 'status' | 'scale' | 'token' | 'eviction';
@@ -55,7 +55,7 @@ export interface Target {
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /** Path and query of a request, encoded. */
-export function pathOf(resource: Resource, target: Target, query?: Query): string {
+export function pathOf(resource: Resource, target: RequestTarget, query?: Query): string {
   const root = resource.group === '' ? 'api' : `apis/${resource.group}`;
   const scope = resource.namespaced && target.namespace !== undefined ? `/namespaces${segment(target.namespace)}` : '';
   const path = `${root}/${resource.version}${scope}/${resource.plural}${segment(target.name)}${segment(target.subresource)}`;
@@ -72,7 +72,7 @@ function segment(part: string | undefined): string {
 }
 
 /** `statefulsets arc/arc-writer`, `pods in arc`, `leases in all namespaces`: a target as messages name it. */
-export function describeTarget(resource: Resource, { namespace, name, subresource }: Target): string {
+export function describeTarget(resource: Resource, { namespace, name, subresource }: RequestTarget): string {
   const kind = subresource === undefined ? resource.plural : `${resource.plural}/${subresource}`;
   if (name !== undefined) return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
   return namespace === undefined ? `${kind} in all namespaces` : `${kind} in ${namespace}`;

@@ -1,7 +1,7 @@
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 import { assess } from './assess/assess.ts';
 import { buildContext } from './assess/build-context.ts';
-import type { Environment } from './assess/build-context.ts';
+import type { DecisionOptions } from './assess/build-context.ts';
 import { confirm } from './model/action.ts';
 import type { Action, Confirmed } from './model/action.ts';
 import type { CachedObservation, FreshObservation, Moment, Observation } from './model/observation.ts';
@@ -43,21 +43,21 @@ export function decide(
   observation: FreshObservation,
   memory: Memory,
   now: Moment,
-  environment: Environment,
+  options: DecisionOptions,
 ): Decision<Confirmed>;
-export function decide(observation: CachedObservation, memory: Memory, now: Moment, environment: Environment): Decision;
-export function decide(observation: Observation, known: Memory, now: Moment, environment: Environment): Decision {
+export function decide(observation: CachedObservation, memory: Memory, now: Moment, options: DecisionOptions): Decision;
+export function decide(observation: Observation, known: Memory, now: Moment, options: DecisionOptions): Decision {
   const { uid, settings, status: published } = observation.cluster;
   const before =
-    known.uid === uid ? known : newMemory(uid, now.monotonic, fenceWindow + environment.traits.maxRequestLifetime);
+    known.uid === uid ? known : newMemory(uid, now.monotonic, fenceWindow + options.traits.maxRequestLifetime);
   if ('invalid' in settings) return invalidSpec(settings.invalid, { facts: observation, now, memory: before });
   if (settings.suspend && !published.removal)
-    return suspended({ facts: observation, settings, now, memory: before, traits: environment.traits });
-  const context = buildContext(observation, settings, before, now, environment);
+    return suspended({ facts: observation, settings, now, memory: before, traits: options.traits });
+  const context = buildContext(observation, settings, before, now, options);
   if (settings.suspend) return verifyWhileSuspended(context);
 
   const cluster = assess(context);
-  const { action, scaling, guard, waits } = plan(cluster, environment.holder);
+  const { action, scaling, guard, waits } = plan(cluster, options.holder);
   const status = renderStatus(context, cluster, { scaling, guard, waits });
 
   const { assessments, unsettled, next } = cluster;

@@ -15,10 +15,10 @@ import { layout } from './layout.ts';
 import { leadOf } from './lead.ts';
 import { badge, healthOf } from './health.ts';
 import { formatDuration } from './time.ts';
-import type { Source } from './source.ts';
+import type { PageSource } from './source.ts';
 
 /** Renders the page of one RaftCluster. */
-export function clusterPage(cluster: DecodedRaftCluster, source: Source, reloads: boolean): string {
+export function clusterPage(cluster: DecodedRaftCluster, source: PageSource, reloads: boolean): string {
   const { metadata, spec } = cluster;
   const { namespace, name } = metadata;
   const health = healthOf(cluster);

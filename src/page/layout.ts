@@ -1,12 +1,12 @@
 import { formatTime } from '../ports/wall-time.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
-import type { Source } from './source.ts';
+import type { PageSource } from './source.ts';
 
 /** Seconds between automatic reloads. */
 const reloadEvery = 5;
 
-export interface Page {
+export interface HtmlPage {
   readonly title: string;
   readonly content: Content;
   /** The page's own path, without the `reload` parameter. */
@@ -17,7 +17,7 @@ export interface Page {
 }
 
 /** Renders a complete document: a header with the replica and the time, then `content`. */
-export function layout({ title, content, path, parameters = {}, reloads }: Page, source: Source): Html {
+export function layout({ title, content, path, parameters = {}, reloads }: HtmlPage, source: PageSource): Html {
   const time = formatTime(source.now());
   const other = address(path, { ...parameters, ...(reloads && { reload: 'off' }) });
   return html`<!doctype html>
@@ -52,11 +52,11 @@ export function address(path: string, parameters: Readonly<Record<string, string
   return query === '' ? path : `${path}?${query}`;
 }
 
-function role({ isLeading, replica }: Source): Html {
+function role({ isLeading, replica }: PageSource): Html {
   return isLeading() ? html`<b>${replica}</b> (active replica)` : html`<b>${replica}</b> (standby replica)`;
 }
 
-function incomplete({ unready }: Source): Html | undefined {
+function incomplete({ unready }: PageSource): Html | undefined {
   const reasons = unready();
   if (reasons.length === 0) return undefined;
   return html`<p class="notice" role="status">

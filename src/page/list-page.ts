@@ -6,8 +6,8 @@ import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 import { address, layout } from './layout.ts';
 import { linked } from './manual-links.ts';
-import { legend, timeLeft, votersPicture } from './member-glyphs.ts';
-import type { Member, Source } from './source.ts';
+import { legend, timeUntilRemovable, votersPicture } from './member-glyphs.ts';
+import type { MemberRow, PageSource } from './source.ts';
 import { labelOf } from '../api/text.ts';
 
 /** RaftClusters per page. Apart from sorting, the cost of a page does not grow with their total number. */
@@ -22,7 +22,7 @@ export interface ListQuery {
 }
 
 /** Renders one page of the RaftCluster list, those that need attention first. */
-export function listPage(source: Source, { namespace, page, reloads }: ListQuery): string {
+export function listPage(source: PageSource, { namespace, page, reloads }: ListQuery): string {
   const all = [...source.clusters()].filter(({ metadata }) => namespace === '' || metadata.namespace === namespace);
   const kept = reloads ? {} : { reload: 'off' };
   const links = (to: number): string =>
@@ -76,7 +76,7 @@ function row({ cluster, health }: Ranked, now: number, kept: Readonly<Record<str
     <div class="glance">
       ${known && votersPicture(known, now)} ${quorum !== undefined && html`<p class="quorum">${quorum}</p>`}
     </div>
-    ${why(health)} ${known && nextStep(known.members ?? [], now)}
+    ${why(health)} ${known && nextCheckNote(known.members ?? [], now)}
   </li>`;
 }
 
@@ -89,10 +89,10 @@ function why({ reason, message }: Health): Content {
 }
 
 /** The member whose wait ends next. */
-function nextStep(members: readonly Member[], now: number): Content {
+function nextCheckNote(members: readonly MemberRow[], now: number): Content {
   const [next] = members
     .flatMap((member) => {
-      const left = timeLeft(member, now) ?? 0;
+      const left = timeUntilRemovable(member, now) ?? 0;
       return left <= 0 ? [] : [{ label: labelOf(member), left }];
     })
     .toSorted((a, b) => a.left - b.left);

@@ -3,7 +3,7 @@ import { labelOf } from '../api/text.ts';
 import { parseTime } from '../ports/wall-time.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
-import type { Member } from './source.ts';
+import type { MemberRow } from './source.ts';
 import { formatDuration } from './time.ts';
 
 /** The displayed state of a member. Each has its own mark and label, so that colour is not needed. */
@@ -22,7 +22,7 @@ export const memberStates: Readonly<Record<MemberState, string>> = {
 };
 
 /** While `liveVoters` is unknown, a member that is not reported as live is unknown rather than dead. */
-export function memberStateOf(member: Member, { leader, liveVoters }: RaftClusterStatus): MemberState {
+export function memberStateOf(member: MemberRow, { leader, liveVoters }: RaftClusterStatus): MemberState {
   if (member.verdict === 'Removing') return 'removing';
   if (member.live && leader !== undefined && [member.id, member.name].includes(leader)) return 'leader';
   if (member.live) return member.verdict === 'Blocked' ? 'doubtful' : 'live';
@@ -32,18 +32,18 @@ export function memberStateOf(member: Member, { leader, liveVoters }: RaftCluste
 }
 
 /** Such as `waiting, 12s left` or `not live`. `now` is wall time in milliseconds. */
-export function describeMemberState(member: Member, status: RaftClusterStatus, now: number): string {
-  const left = timeLeft(member, now);
+export function describeMemberState(member: MemberRow, status: RaftClusterStatus, now: number): string {
+  const left = timeUntilRemovable(member, now);
   if (left !== undefined) return left > 0 ? `waiting, ${formatDuration(left)} left` : 'rechecking now';
   return memberStates[memberStateOf(member, status)];
 }
 
-export function isSettling({ reason }: Pick<Member, 'reason'>): boolean {
+export function isSettling({ reason }: Pick<MemberRow, 'reason'>): boolean {
   return reason === 'Settling';
 }
 
 /** Milliseconds until a member's wait ends, negative once it has. Undefined if the member is not in a timed wait. */
-export function timeLeft({ removableAt }: Pick<Member, 'removableAt'>, now: number): number | undefined {
+export function timeUntilRemovable({ removableAt }: Pick<MemberRow, 'removableAt'>, now: number): number | undefined {
   const end = removableAt === undefined ? undefined : parseTime(removableAt);
   return end === undefined ? undefined : end - now;
 }
@@ -88,7 +88,7 @@ export function glyph(shape: Shape, state: MemberState, left?: number): Html {
   return html`<g class="${state}">${shapes[shape]}${arc}${marks[state]}</g>`;
 }
 
-export function shapeOf({ suffrage, verdict }: Pick<Member, 'suffrage' | 'verdict'>): Shape {
+export function shapeOf({ suffrage, verdict }: Pick<MemberRow, 'suffrage' | 'verdict'>): Shape {
   if (verdict === 'Unmanaged') return 'unmanaged';
   return suffrage === 'Voter' ? 'voter' : 'nonvoter';
 }

@@ -17,9 +17,9 @@ import {
   memberStateOf,
   memberStates,
   shapeOf,
-  timeLeft,
+  timeUntilRemovable,
 } from './member-glyphs.ts';
-import type { Member, PodState } from './source.ts';
+import type { MemberRow, PodState } from './source.ts';
 import { ago, between, since } from './time.ts';
 
 /** The top of a cluster page: the state and its cause, what to do, then the quorum. */
@@ -52,10 +52,10 @@ interface MemberListOptions {
 export function memberList(options: MemberListOptions): Content {
   const { status, health, lead } = options;
   // A member that has the reason of the whole cluster has its message too.
-  const isInLead = ({ id, name, reason }: Member): boolean =>
+  const isInLead = ({ id, name, reason }: MemberRow): boolean =>
     lead.subjects.includes(name || id) || (reason === health.reason && lead.subjects.length === 0);
   const order = Object.keys(memberStates);
-  const rank = (member: Member): number => order.indexOf(memberStateOf(member, status));
+  const rank = (member: MemberRow): number => order.indexOf(memberStateOf(member, status));
   const members = (status.members ?? []).toSorted((a, b) => rank(a) - rank(b) || ordinalOf(a) - ordinalOf(b));
   const cards = [...Map.groupBy(members, ({ message }) => message)].map(
     ([message, group]) =>
@@ -73,10 +73,10 @@ export function memberList(options: MemberListOptions): Content {
   );
 }
 
-function memberRow(member: Member, { status, delay, podState, now }: MemberListOptions): Html {
+function memberRow(member: MemberRow, { status, delay, podState, now }: MemberListOptions): Html {
   const { suffrage, verdict, reason } = member;
   const state = memberStateOf(member, status);
-  const left = timeLeft(member, now);
+  const left = timeUntilRemovable(member, now);
   const part = left === undefined || delay === undefined || !isSettling(member) ? undefined : left / delay;
   const term = state === 'leader' && status.term !== undefined && ` in term ${status.term}`;
   return html`<div class="member">
@@ -89,7 +89,7 @@ function memberRow(member: Member, { status, delay, podState, now }: MemberListO
 }
 
 /** Marks a member whose pod is gone or terminating. The pod is named where the member is not named after it. */
-function podNote({ id, name = id, statefulSet, ordinal }: Member, podState: MemberListOptions['podState']): Content {
+function podNote({ id, name = id, statefulSet, ordinal }: MemberRow, podState: MemberListOptions['podState']): Content {
   if (statefulSet === undefined || ordinal === undefined) return undefined;
   const pod = `${statefulSet}-${ordinal}`;
   const state = podState(pod);
@@ -98,11 +98,11 @@ function podNote({ id, name = id, statefulSet, ordinal }: Member, podState: Memb
   return pod !== name && html` <span class="pod">${subject}</span>`;
 }
 
-function placeNote({ node, zone }: Member): Content {
+function placeNote({ node, zone }: MemberRow): Content {
   return node !== undefined && html`<p class="place">Node ${node}${zone !== undefined && `, zone ${zone}`}</p>`;
 }
 
-function ordinalOf({ ordinal }: Member): number {
+function ordinalOf({ ordinal }: MemberRow): number {
   return ordinal ?? Infinity;
 }
 

@@ -2,7 +2,7 @@ import type { DecodedRaftCluster } from '../api/decode.ts';
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 
 /** The page's data source: the current state of one operator replica. */
-export interface Source {
+export interface PageSource {
   /** Every RaftCluster, in no order. */
   readonly clusters: () => Iterable<DecodedRaftCluster>;
   readonly cluster: (namespace: string, name: string) => DecodedRaftCluster | undefined;
@@ -21,4 +21,4 @@ export interface Source {
 /** `unknown` until the cache has synced. */
 export type PodState = 'present' | 'terminating' | 'gone' | 'unknown';
 
-export type Member = NonNullable<RaftClusterStatus['members']>[number];
+export type MemberRow = NonNullable<RaftClusterStatus['members']>[number];

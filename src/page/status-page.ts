@@ -2,7 +2,7 @@ import { clusterPage } from './cluster-page.ts';
 import { html } from './html.ts';
 import { layout } from './layout.ts';
 import { listPage } from './list-page.ts';
-import type { Source } from './source.ts';
+import type { PageSource } from './source.ts';
 import { icon, stylesheet } from './stylesheet.ts';
 
 interface PageRequest {
@@ -34,7 +34,7 @@ const securityHeaders = {
  * Handles `/`, `/NAMESPACE/NAME`, the stylesheet and the icon. It only reads `source`. The pages have no scripts, and
  * the browser reloads them every few seconds.
  */
-export function statusPage(source: Source): (path: string, request: PageRequest) => PageResponse {
+export function statusPage(source: PageSource): (path: string, request: PageRequest) => PageResponse {
   return (path, { query, host }) => {
     if (!isOwnHost(host))
       return respond(421, 'text/plain', 'host not allowed: use an IP address, localhost or an in-cluster name\n');
@@ -63,7 +63,7 @@ function respond(status: number, type: string, text: string): PageResponse {
   return { status, text, headers: { ...securityHeaders, 'content-type': `${type}; charset=utf-8` } };
 }
 
-function notFound(source: Source, cluster?: string): string {
+function notFound(source: PageSource, cluster?: string): string {
   const what = cluster === undefined ? 'This page does not exist.' : `RaftCluster ${cluster} does not exist.`;
   const content = html`<h1>Not found</h1>
     <p>${what} <a href="/">All RaftClusters</a></p>`;

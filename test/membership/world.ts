@@ -1,6 +1,6 @@
 import { raftClusterSpec } from '../../src/api/raftcluster.ts';
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
-import type { Environment } from '../../src/membership/assess/build-context.ts';
+import type { DecisionOptions } from '../../src/membership/assess/build-context.ts';
 import type { Reading, View } from '../../src/membership/model/evidence.ts';
 import { asNamed, memberNameFor } from '../../src/membership/model/identity.ts';
 import { newMemory } from '../../src/membership/state/memory.ts';
@@ -33,7 +33,7 @@ export class World extends Nodes {
   wall = Date.parse('2027-01-31T12:00:00.000Z');
   status: RaftClusterStatus = {};
   memory: Memory = newMemory('cluster-uid', 0, 0);
-  environment: Environment = { traits: traitsOf(this.proof), holder: 'operator-1' };
+  environment: DecisionOptions = { traits: traitsOf(this.proof), holder: 'operator-1' };
   uid = 'cluster-uid';
   generation = 1;
   /** The responses of one poll. By default the leader is read before and after all others. */

@@ -1,6 +1,6 @@
 import { decodeRaftCluster } from '../../src/api/decode.ts';
 import type { DecodedRaftCluster } from '../../src/api/decode.ts';
-import type { Source } from '../../src/page/source.ts';
+import type { PageSource } from '../../src/page/source.ts';
 import { crowded, longWinded, malicious, sharedNode } from './odd.ts';
 import { realStates } from './states.ts';
 import type { Shown } from './states.ts';
@@ -34,7 +34,7 @@ export async function gallery(): Promise<ReadonlyMap<string, Shown>> {
 }
 
 /** A replica with these RaftClusters in its cache. It is the leader unless `changed` overrides that. */
-export function sourceOf(clusters: Iterable<Shown>, changed: Partial<Source> = {}): Source {
+export function sourceOf(clusters: Iterable<Shown>, changed: Partial<PageSource> = {}): PageSource {
   const all = [...clusters];
   return {
     clusters: () => all,

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from '@jest/globals';
 
 import type { DecodedRaftCluster } from '../../src/api/decode.ts';
-import type { Source } from '../../src/page/source.ts';
+import type { PageSource } from '../../src/page/source.ts';
 import { isOwnHost, statusPage } from '../../src/page/status-page.ts';
 import { gallery, shownAt, sourceOf } from './gallery.ts';
 
@@ -12,7 +12,11 @@ beforeAll(async () => {
   states = await gallery();
 }, 600_000);
 
-function render(path: string, changed: Partial<Source> = {}, clusters: Iterable<DecodedRaftCluster> = states.values()) {
+function render(
+  path: string,
+  changed: Partial<PageSource> = {},
+  clusters: Iterable<DecodedRaftCluster> = states.values(),
+) {
   const [at = '', query = ''] = path.split('?');
   return statusPage(sourceOf(clusters, changed))(at, { query, host });
 }
@@ -26,7 +30,7 @@ function words(text: string): string {
     .replaceAll(/\s+/g, ' ');
 }
 
-function page(name: string, changed: Partial<Source> = {}): string {
+function page(name: string, changed: Partial<PageSource> = {}): string {
   return words(render(`/arc/${name}`, changed).text);
 }
 
@@ -137,13 +141,13 @@ describe('the page of a RaftCluster', () => {
   });
 
   test('marks the members whose pod is gone or terminating, and no other', () => {
-    const marked = (name: string, changed: Partial<Source> = {}) =>
+    const marked = (name: string, changed: Partial<PageSource> = {}) =>
       page(name, changed).match(/\S+ pod (gone|terminating)/g);
     expect(marked('settling')).toEqual(['arc-3 pod gone', 'arc-4 pod gone']);
     // Not live, but its pod exists.
     expect(marked('frozen')).toBeNull();
     expect(marked('settling', { podState: () => 'unknown' })).toBeNull();
-    const podState: Source['podState'] = (_, pod) => (pod === 'arc-1' ? 'terminating' : 'present');
+    const podState: PageSource['podState'] = (_, pod) => (pod === 'arc-1' ? 'terminating' : 'present');
     expect(marked('healthy', { podState })).toEqual(['arc-1 pod terminating']);
   });
 

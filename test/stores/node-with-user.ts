@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse } from '../../src/ports/http.ts';
-import type { AdminNode, Session } from '../../src/stores/common/driver.ts';
+import type { AdminNode, LoginSession } from '../../src/stores/common/driver.ts';
 import { FakeHttp } from './fake-http.ts';
 
 /** A node of a store with password authentication, which responds through `handler`. */
@@ -10,7 +10,7 @@ export function nodeOf(
   return { origin: 'http://10.0.0.7:4001', timeout: 2_000, ...more, http: new FakeHttp(handler) };
 }
 
-export const session: Session = {
+export const session: LoginSession = {
   username: 'operator',
   password: 'pass word',
   token: undefined,

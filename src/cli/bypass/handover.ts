@@ -1,6 +1,6 @@
 import { riskOf, uncheckedRisk } from '../../api/disruption-guard.ts';
-import type { Selected } from '../change/raft-clusters.ts';
-import { wordsOf, Refusal } from '../io/outcome.ts';
+import type { SelectedRaftCluster } from '../change/raft-clusters.ts';
+import { wordsOf, RefusedError } from '../io/outcome.ts';
 import { requireYes } from '../io/user.ts';
 import { listAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
@@ -22,7 +22,7 @@ export function risksOf(rollouts: readonly Rollout[]): readonly string[] {
 /** For a way out that must work whatever else is broken. A failed read is one more risk. */
 export async function readHandover(
   session: Session,
-  { key: { namespace, name }, object }: Selected,
+  { key: { namespace, name }, object }: SelectedRaftCluster,
 ): Promise<{ readonly sets: Rollouts['sets']; readonly risks: readonly string[] }> {
   if (listAt(object, 'status', 'disruptionGuard', 'heldPods').length === 0) return { sets: [], risks: [] };
   try {
@@ -35,7 +35,7 @@ export async function readHandover(
 
 /**
  * Prints the risks, and has the user confirm them on a terminal. Without one the command continues, unless `needsYes`. Throws
- * `Refusal`.
+ * `RefusedError`.
  */
 export async function confirmHandover(
   { terminal, prompt }: Session,
@@ -44,7 +44,9 @@ export async function confirmHandover(
 ): Promise<void> {
   if (risks.length === 0) return;
   if (!yes && !prompt && needsYes)
-    throw new Refusal(`${risks.join(' ')} There is no terminal to confirm the bypass. To accept the risk, pass --yes.`);
+    throw new RefusedError(
+      `${risks.join(' ')} There is no terminal to confirm the bypass. To accept the risk, pass --yes.`,
+    );
   terminal.note(...risks.map((risk) => `Warning: ${risk}`));
   if (!yes && prompt) requireYes(await prompt('Hand the rollout to Kubernetes anyway? [y/N] '));
 }

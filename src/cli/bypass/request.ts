@@ -6,10 +6,10 @@ import type { CachedSet } from '../../controller/cache/projections.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
-import { CommandError, messageOf, Refusal } from '../io/outcome.ts';
+import { CommandError, messageOf, RefusedError } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
-import { readCluster, readSet, reportOn } from './rollouts.ts';
+import { readCluster, readSet, reportedRollout } from './rollouts.ts';
 
 /** Milliseconds. */
 const pollInterval = 250;
@@ -35,7 +35,7 @@ export async function requestBypass(
     for (; ; await clock.sleep(pollInterval, interrupted)) {
       const cluster = await readCluster(session, name);
       const current = await Promise.all(sets.map(async (set) => unchanged(session, set)));
-      if (current.every((set) => reportOn(set, cluster).isBypassed)) return;
+      if (current.every((set) => reportedRollout(set, cluster).isBypassed)) return;
       if (clock.now().monotonic >= deadline) throw new CommandError(whyUnrecorded(cluster, namespace));
     }
   } catch (error) {
@@ -43,7 +43,7 @@ export async function requestBypass(
     const leftovers = (await Promise.all(sets.map(async (set) => withdraw(session, set, request)))).flat();
     if (leftovers.length > 0) throw new CommandError(sentences(cause, ...leftovers));
     const message = text`The bypass was cancelled. ${cause}`;
-    throw error instanceof Refusal ? new Refusal(message) : new CommandError(message);
+    throw error instanceof RefusedError ? new RefusedError(message) : new CommandError(message);
   }
 }
 
@@ -51,7 +51,7 @@ export async function requestBypass(
 async function unchanged(session: Session, { name, uid, generation }: CachedSet): Promise<CachedSet> {
   const current = await readSet(session, name);
   if (current?.uid === uid && current.generation === generation) return current;
-  throw new Refusal(`StatefulSet ${name} has changed since its rollout was checked. Run the command again.`);
+  throw new RefusedError(`StatefulSet ${name} has changed since its rollout was checked. Run the command again.`);
 }
 
 function whyUnrecorded({ status }: StoredCluster, namespace: string): Message {

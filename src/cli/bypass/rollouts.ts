@@ -47,7 +47,7 @@ export async function readRollouts(session: Session, name: string): Promise<Roll
     const pods = await listPods(api, namespace);
     const all = sets
       .filter((set) => outdatedPods(set, { pods }).length > 0)
-      .map((set) => ({ set, ...reportOn(set, cluster) }));
+      .map((set) => ({ set, ...reportedRollout(set, cluster) }));
     const { rollouts = [], onDelete = [] } = Object.groupBy(all, ({ set }) =>
       set.strategy === 'OnDelete' ? 'onDelete' : 'rollouts',
     );
@@ -96,7 +96,7 @@ async function heldSets(session: Session, cluster: StoredCluster): Promise<reado
 }
 
 /** What the status says about the current revision. */
-export function reportOn(set: CachedSet, { status }: StoredCluster): Pick<Rollout, 'judgement' | 'isBypassed'> {
+export function reportedRollout(set: CachedSet, { status }: StoredCluster): Pick<Rollout, 'judgement' | 'isBypassed'> {
   const { rollouts = [], bypasses = [] } = status.disruptionGuard ?? {};
   const isCurrent = (entry: { readonly statefulSet: string; readonly revision?: string | undefined }) =>
     entry.statefulSet === set.name && entry.revision === set.revision;

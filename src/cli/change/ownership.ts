@@ -4,7 +4,7 @@ import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { jsonField } from '../../kube/kube-object.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
-import type { Selected } from './raft-clusters.ts';
+import type { SelectedRaftCluster } from './raft-clusters.ts';
 
 /** A field of a RaftCluster that a user sets until further notice. */
 export interface Override {
@@ -17,7 +17,7 @@ export interface Override {
 /** Sets a field so that GitOps tools leave it alone. `warning` is present if a manifest declares another value. */
 export async function override(
   api: Api,
-  { key, object: before }: Selected,
+  { key, object: before }: SelectedRaftCluster,
   { id, path, value }: Override,
 ): Promise<{ readonly object: RaftClusterObject; readonly warning: string | undefined }> {
   const [section, ...rest] = path;

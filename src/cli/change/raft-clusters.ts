@@ -8,8 +8,8 @@ import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { parseTargets } from '../io/arguments.ts';
 import { quoteCondition } from '../io/conditions.ts';
-import { CommandError, messageOf, Refusal, worstOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import { CommandError, messageOf, RefusedError, worstOf } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { at, listAt, textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
@@ -24,22 +24,22 @@ export interface WaitFlags {
 }
 
 /** A RaftCluster that a command changes. It is not decoded, so that one with an invalid spec can be changed too. */
-export interface Selected {
+export interface SelectedRaftCluster {
   readonly key: { readonly namespace: string; readonly name: string };
   readonly object: RaftClusterObject;
 }
 
 export interface Result {
-  readonly verdict: Verdict;
+  readonly verdict: CommandOutcome;
   readonly message: Message;
 }
 
 /** Reads every selected RaftCluster first, so that a mistyped name changes none. */
-export async function select(
+export async function selectRaftClusters(
   { api, namespace }: Session,
   words: readonly string[],
   { all, allNamespaces }: SelectionFlags,
-): Promise<readonly Selected[]> {
+): Promise<readonly SelectedRaftCluster[]> {
   if (words.length > 0 === (all === true)) throw new CommandError('Name RaftClusters, or pass --all.');
   if (allNamespaces && !all) throw new CommandError('--all-namespaces needs --all.');
   if (all) {
@@ -58,7 +58,7 @@ export async function select(
   );
 }
 
-function selected(object: RaftClusterObject): Selected {
+function selected(object: RaftClusterObject): SelectedRaftCluster {
   const { namespace = '', name } = object.metadata;
   return { key: { namespace, name }, object };
 }
@@ -67,18 +67,20 @@ function selected(object: RaftClusterObject): Selected {
 const pollInterval = 500;
 
 /** Applied to a RaftCluster. It may return what to wait for: a result once the operator has handled the change. */
-export type Change = (cluster: Selected) => Promise<Result | ((current: RaftClusterObject) => Result | undefined)>;
+export type Change = (
+  cluster: SelectedRaftCluster,
+) => Promise<Result | ((current: RaftClusterObject) => Result | undefined)>;
 
 /** Changes every RaftCluster before it waits for any. One failure does not keep the others from being changed. */
 export async function changeEach(
   session: Session,
-  clusters: readonly Selected[],
+  clusters: readonly SelectedRaftCluster[],
   change: Change,
   { timeout = 300_000 }: WaitFlags = {},
-): Promise<Verdict> {
+): Promise<CommandOutcome> {
   const { terminal, clock, output } = session;
   const failed = (error: unknown): Result => ({
-    verdict: error instanceof Refusal ? 'findings' : 'unknown',
+    verdict: error instanceof RefusedError ? 'findings' : 'unknown',
     message: messageOf(error),
   });
   const changed = [];
@@ -102,7 +104,7 @@ export async function changeEach(
 
 async function waitFor(
   { api, clock, terminal }: Session,
-  { key }: Selected,
+  { key }: SelectedRaftCluster,
   resultOf: (current: RaftClusterObject) => Result | undefined,
   deadline: number,
 ): Promise<Result> {

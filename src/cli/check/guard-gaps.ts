@@ -17,19 +17,19 @@ import {
   statefulSets,
 } from '../../kube/resource.ts';
 import { quoteCondition } from '../io/conditions.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { at, Forbidden, listAt } from '../kube/api.ts';
 import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { needsAttention, remedyFor } from '../diagnosis/operation.ts';
 import { conditionOf } from '../diagnosis/report.ts';
 import type { Reads } from '../kube/cached-reads.ts';
-import type { Operator } from './installation.ts';
+import type { OperatorDeployment } from './installation.ts';
 import { namespaces } from './resources.ts';
 
-export interface Subject extends StoredCluster {
+export interface CheckedCluster extends StoredCluster {
   readonly api: Reads;
   readonly namespace: string;
-  readonly operator: Operator | undefined;
+  readonly operator: OperatorDeployment | undefined;
 }
 
 /** A bare command gets its words from its place among the fixes. */
@@ -39,7 +39,7 @@ export interface Gap {
   readonly cause: Message;
   readonly fix?: Fix | undefined;
   /** Default: `findings`. It is `healthy` for a setting that may be deliberate. */
-  readonly verdict?: Verdict;
+  readonly verdict?: CommandOutcome;
   /** The guard works, but holds something up. */
   readonly stillGuards?: boolean;
   /** The cause is a permission that the user lacks, so there may be no gap. */
@@ -56,7 +56,7 @@ export async function orDenied(find: () => Promise<readonly Gap[]>): Promise<rea
   }
 }
 
-export async function drainGaps(subject: Subject): Promise<readonly Gap[]> {
+export async function drainGaps(subject: CheckedCluster): Promise<readonly Gap[]> {
   const { api, name, namespace, status } = subject;
   if (subject.isGuardLifted === true) return [lifted(subject)];
   const condition = conditionOf(status, 'DisruptionGuarded');
@@ -77,7 +77,7 @@ export async function drainGaps(subject: Subject): Promise<readonly Gap[]> {
   return [{ cause, fix: 'Check that the operator runs. It restores the budget.' }];
 }
 
-export async function rolloutGaps(subject: Subject): Promise<readonly Gap[]> {
+export async function rolloutGaps(subject: CheckedCluster): Promise<readonly Gap[]> {
   const { spec, status } = subject;
   if (subject.isGuardLifted === true) return [lifted(subject)];
   if (spec.suspend) return [await suspended(subject)];
@@ -96,7 +96,7 @@ export async function rolloutGaps(subject: Subject): Promise<readonly Gap[]> {
     }));
 }
 
-export async function pvcGaps(subject: Subject): Promise<readonly Gap[]> {
+export async function pvcGaps(subject: CheckedCluster): Promise<readonly Gap[]> {
   const { api, namespace, status } = subject;
   const listed = status.deletionGuard?.persistentVolumeClaims ?? [];
   const sets = await setsOf(subject);
@@ -123,7 +123,7 @@ export async function pvcGaps(subject: Subject): Promise<readonly Gap[]> {
   ];
 }
 
-export async function podGaps(subject: Subject): Promise<readonly Gap[]> {
+export async function podGaps(subject: CheckedCluster): Promise<readonly Gap[]> {
   const { api, namespace, status } = subject;
   if (subject.isGuardLifted === true) return [lifted(subject)];
   const listed = status.deletionGuard?.pods ?? [];
@@ -131,7 +131,7 @@ export async function podGaps(subject: Subject): Promise<readonly Gap[]> {
   return overridden('pod', listed, await api.list(pods, { namespace, labelSelector: podNameLabel }));
 }
 
-async function suspended({ api, name, namespace, status }: Subject): Promise<Gap> {
+async function suspended({ api, name, namespace, status }: CheckedCluster): Promise<Gap> {
   const policy = await api.find(admissionPolicies, { name: rolloutPolicyName });
   const holdsPods = (status.disruptionGuard?.heldPods ?? []).length > 0;
   const stillGuards = holdsPods && policy !== undefined && !releasesWhileSuspended(policy);
@@ -139,7 +139,7 @@ async function suspended({ api, name, namespace, status }: Subject): Promise<Gap
   return { cause, fix: { kind: 'Resume', namespace, raftCluster: name }, verdict: 'healthy', stillGuards };
 }
 
-function lifted({ name, namespace }: Subject): Gap {
+function lifted({ name, namespace }: CheckedCluster): Gap {
   return {
     cause: 'GuardLifted: An annotation overrides the spec.',
     fix: { kind: 'RestoreGuard', namespace, raftCluster: name },
@@ -161,7 +161,7 @@ function overridden(
   return [{ cause: `An annotation allows the deletion of ${type} ${someOf(names)}.`, fix }];
 }
 
-async function setsOf({ api, namespace, spec }: Subject): Promise<readonly k8s.StatefulSet[]> {
+async function setsOf({ api, namespace, spec }: CheckedCluster): Promise<readonly k8s.StatefulSet[]> {
   const found = spec.members.map(async ({ statefulSet: name }) => api.find(statefulSets, { namespace, name }));
   return (await Promise.all(found)).filter((set) => set !== undefined);
 }

@@ -6,7 +6,7 @@ import { matchesSelector } from '../../controller/cache/labels.ts';
 import type * as k8s from '../../kube/models.ts';
 import { admissionPolicies, admissionPolicyBindings, podDisruptionBudgets } from '../../kube/resource.ts';
 import { at, listAt } from '../kube/api.ts';
-import type { Fix, Gap, Subject } from './guard-gaps.ts';
+import type { Fix, Gap, CheckedCluster } from './guard-gaps.ts';
 import { namespaces } from './resources.ts';
 
 export interface Setup {
@@ -20,7 +20,7 @@ export interface Setup {
 
 const optInLabel = 'raftcluster.dev/scale-down-guard';
 
-export async function setupGaps(setup: Setup, subject: Subject): Promise<readonly Gap[]> {
+export async function setupGaps(setup: Setup, subject: CheckedCluster): Promise<readonly Gap[]> {
   const { api, namespace, operator } = subject;
   if (setup.policies.length === 0) {
     const permission = { verb: 'create', resource: podDisruptionBudgets, namespace };
@@ -41,7 +41,7 @@ export async function setupGaps(setup: Setup, subject: Subject): Promise<readonl
 }
 
 /** For a user who may not read what is installed. */
-export function allSetupSteps(setup: Setup, subject: Subject): readonly Fix[] {
+export function allSetupSteps(setup: Setup, subject: CheckedCluster): readonly Fix[] {
   return [installStep(setup), ...(setup.needsLabel ? [labelStep(subject)] : [])];
 }
 
@@ -49,7 +49,7 @@ async function policyGaps(
   name: string,
   labels: ReadonlyMap<string, unknown>,
   setup: Setup,
-  { api }: Subject,
+  { api }: CheckedCluster,
 ): Promise<readonly Gap[]> {
   const policy = await api.find(admissionPolicies, { name });
   const binding = await api.find(admissionPolicyBindings, { name });
@@ -75,6 +75,6 @@ export function installStep({ chartValue, folder }: Pick<Setup, 'chartValue' | '
   return sentences(step({ kind: 'InstallComponent', folder }, { lead }));
 }
 
-function labelStep({ namespace }: Subject): Fix {
+function labelStep({ namespace }: CheckedCluster): Fix {
   return { kind: 'OptInNamespace', namespace, label: optInLabel };
 }

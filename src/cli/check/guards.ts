@@ -8,7 +8,7 @@ import type { RaftClusterSpec } from '../../api/raftcluster.ts';
 import { worstOf } from '../io/outcome.ts';
 import { Forbidden } from '../kube/api.ts';
 import { drainGaps, orDenied, podGaps, pvcGaps, rolloutGaps } from './guard-gaps.ts';
-import type { Fix, Gap, Subject } from './guard-gaps.ts';
+import type { Fix, Gap, CheckedCluster } from './guard-gaps.ts';
 import { allSetupSteps, setupGaps } from './guard-setup.ts';
 import type { Setup } from './guard-setup.ts';
 import { forbidden } from './result.ts';
@@ -23,7 +23,7 @@ interface Guard extends Setup {
   readonly fields: object;
   readonly isEnabled: (spec: RaftClusterSpec) => boolean;
   /** What can defeat it once it is installed and enabled. */
-  readonly gaps?: (subject: Subject) => Promise<readonly Gap[]>;
+  readonly gaps?: (subject: CheckedCluster) => Promise<readonly Gap[]>;
 }
 
 const deletionSetup = { chartValue: 'deletionGuard.enabled', folder: 'deletion-guard' };
@@ -92,7 +92,7 @@ const deletionGuards: readonly Guard[] = [
 ];
 
 /** One result for each guard. A guard that the spec does not enable is healthy, and its fix enables it. */
-export async function checkGuards(subject: Subject): Promise<readonly CheckResult[]> {
+export async function checkGuards(subject: CheckedCluster): Promise<readonly CheckResult[]> {
   const results = [...quorumGuards, ...deletionGuards].map(async (guard) =>
     guard.isEnabled(subject.spec) ? resultOf(guard, await gapsOf(guard, subject)) : describeDisabled(guard, subject),
   );
@@ -100,14 +100,14 @@ export async function checkGuards(subject: Subject): Promise<readonly CheckResul
 }
 
 /** One result for all deletion guards that the spec enables. Undefined if it enables none. */
-export async function checkDeletionGuards(subject: Subject): Promise<CheckResult | undefined> {
+export async function checkDeletionGuards(subject: CheckedCluster): Promise<CheckResult | undefined> {
   const enabled = deletionGuards.filter(({ isEnabled }) => isEnabled(subject.spec));
   if (enabled.length === 0) return undefined;
   const gaps = await Promise.all(enabled.map(async (guard) => gapsOf(guard, subject)));
   return resultOf({ check: 'deletion guard', operations: 'Deletions' }, gaps.flat());
 }
 
-async function gapsOf(guard: Guard, subject: Subject): Promise<readonly Gap[]> {
+async function gapsOf(guard: Guard, subject: CheckedCluster): Promise<readonly Gap[]> {
   return [
     ...(await orDenied(async () => setupGaps(guard, subject))),
     ...(await orDenied(async () => guard.gaps?.(subject) ?? [])),
@@ -132,7 +132,7 @@ function resultOf(guard: Pick<Guard, 'check' | 'operations'>, all: readonly Gap[
   };
 }
 
-async function describeDisabled(guard: Guard, subject: Subject): Promise<CheckResult> {
+async function describeDisabled(guard: Guard, subject: CheckedCluster): Promise<CheckResult> {
   const missing = await setupGaps(guard, subject).then(
     (gaps) => gaps.flatMap(({ fix }) => fix ?? []),
     (error: unknown) => {

@@ -15,7 +15,7 @@ import type { CheckResult } from './result.ts';
 import { crds, deployments } from './resources.ts';
 
 /** A Deployment of the operator. */
-export interface Operator {
+export interface OperatorDeployment {
   readonly namespace: string;
   readonly name: string;
   readonly image: string;
@@ -31,7 +31,7 @@ export interface Operator {
 const labelSelector = 'app.kubernetes.io/name=raftcluster-operator';
 
 /** Searches all namespaces, or only `namespace` if that is forbidden. */
-export async function findOperators(api: Api, namespace: string): Promise<readonly Operator[]> {
+export async function findOperators(api: Api, namespace: string): Promise<readonly OperatorDeployment[]> {
   const found = await api.list(deployments, { labelSelector }).catch(async (error: unknown) => {
     const own = error instanceof Forbidden ? await api.list(deployments, { labelSelector, namespace }) : [];
     if (own.length === 0) throw error;
@@ -40,7 +40,7 @@ export async function findOperators(api: Api, namespace: string): Promise<readon
   return found.map(operatorOf);
 }
 
-export async function checkOperator(session: Session, operator: Operator): Promise<readonly CheckResult[]> {
+export async function checkOperator(session: Session, operator: OperatorDeployment): Promise<readonly CheckResult[]> {
   const { account, watchedNamespace, leaseNamespace } = operator;
   const permissions = [
     ...permissionsFor('basic', watchedNamespace),
@@ -58,7 +58,7 @@ export async function checkOperator(session: Session, operator: Operator): Promi
   ];
 }
 
-function checkDeployment({ namespace, name, replicas, available, watchedNamespace }: Operator): CheckResult {
+function checkDeployment({ namespace, name, replicas, available, watchedNamespace }: OperatorDeployment): CheckResult {
   const state = `Deployment ${namespace}/${name} has ${available} of ${replicas} replicas available`;
   if (available > 0 && available >= replicas)
     return passed('Operator', `${state}, and watches ${watchedNamespace ?? 'all namespaces'}.`);
@@ -67,7 +67,7 @@ function checkDeployment({ namespace, name, replicas, available, watchedNamespac
   return failed('Operator', `${state}.`, sentences(replicas === 0 ? scale : describe));
 }
 
-function operatorOf(deployment: k8s.Deployment): Operator {
+function operatorOf(deployment: k8s.Deployment): OperatorDeployment {
   const { name, namespace = '' } = deployment.metadata;
   const podSpec = at(deployment, 'spec', 'template', 'spec');
   const containers = listAt(podSpec, 'containers');

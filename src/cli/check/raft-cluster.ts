@@ -16,7 +16,7 @@ import type { Reads } from '../kube/cached-reads.ts';
 import { checkClientPort } from './client-port.ts';
 import { installStep } from './guard-setup.ts';
 import { checkGuards } from './guards.ts';
-import type { Operator } from './installation.ts';
+import type { OperatorDeployment } from './installation.ts';
 import { checkMembers } from './members.ts';
 import { permissionsFor } from './operator-permissions.ts';
 import { checkPermissions, failed, passed } from './result.ts';
@@ -26,7 +26,7 @@ import type { CheckResult, PermissionCheck } from './result.ts';
 export async function checkRaftCluster(
   api: Api,
   object: RaftClusterObject,
-  operators: readonly Operator[],
+  operators: readonly OperatorDeployment[],
   reads: Reads = api,
 ): Promise<readonly CheckResult[]> {
   const { name, namespace = '' } = object.metadata;

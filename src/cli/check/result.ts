@@ -1,6 +1,6 @@
 import type { Message } from '../../api/advice/message.ts';
 import type { ObjectKey } from '../../kube/kube-client.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { describePermission, Forbidden } from '../kube/api.ts';
 import type { Api, Permission } from '../kube/api.ts';
 
@@ -9,7 +9,7 @@ export interface CheckResult {
   readonly check: string;
   /** Of the RaftCluster that it is about. Not printed, because `check` names it. */
   readonly namespace?: string;
-  readonly verdict: Verdict;
+  readonly verdict: CommandOutcome;
   /** Only for a guard whose state is known. One that is off on purpose is healthy, and has a fix. */
   readonly isGuarded?: boolean;
   readonly message: Message;

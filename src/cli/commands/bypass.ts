@@ -8,8 +8,8 @@ import { readRollouts, whyNoBypass } from '../bypass/rollouts.ts';
 import type { Rollout } from '../bypass/rollouts.ts';
 import { wakeController } from '../bypass/wake.ts';
 import { changeEach } from '../change/raft-clusters.ts';
-import type { Result, Selected } from '../change/raft-clusters.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { Result, SelectedRaftCluster } from '../change/raft-clusters.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 
 export interface BypassFlags extends HandoverFlags {
@@ -22,9 +22,9 @@ const defaultTimeout = 60_000;
 /** Hands the held rolling updates of a RaftCluster to the StatefulSet controller. */
 export async function bypassGuard(
   session: Session,
-  clusters: readonly Selected[],
+  clusters: readonly SelectedRaftCluster[],
   flags: BypassFlags,
-): Promise<Verdict> {
+): Promise<CommandOutcome> {
   return changeEach(session, clusters, async ({ key }) => bypass(session, key.name, flags));
 }
 

@@ -4,7 +4,7 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import { KubeError } from '../../kube/kube-error.ts';
 import { cachedReads } from '../kube/cached-reads.ts';
 import { checkCrd, checkOperator, findOperators } from '../check/installation.ts';
-import type { Operator } from '../check/installation.ts';
+import type { OperatorDeployment } from '../check/installation.ts';
 import { checkPrerequisites, checkVersion } from '../check/prerequisites.ts';
 import { checkPvcs } from '../check/pvcs.ts';
 import { checkRaftCluster } from '../check/raft-cluster.ts';
@@ -13,7 +13,7 @@ import type { CheckResult } from '../check/result.ts';
 import type { Line } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 import { worstOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { ifPermitted } from '../diagnosis/unread.ts';
 import { listDeletingPvcs } from '../diagnosis/deleting-pvcs.ts';
 
@@ -22,9 +22,9 @@ export interface CheckFlags {
   readonly allNamespaces?: true;
 }
 
-const marks: Readonly<Record<Verdict, string>> = { healthy: 'ok     ', findings: 'FAILED ', unknown: 'unknown' };
+const marks: Readonly<Record<CommandOutcome, string>> = { healthy: 'ok     ', findings: 'FAILED ', unknown: 'unknown' };
 
-export async function check(session: Session, flags: CheckFlags): Promise<Verdict> {
+export async function check(session: Session, flags: CheckFlags): Promise<CommandOutcome> {
   const { api, terminal, namespace, output } = session;
   terminal.progress('Checking...');
   const results: readonly CheckResult[] = [
@@ -38,7 +38,7 @@ export async function check(session: Session, flags: CheckFlags): Promise<Verdic
 
 async function checkInstallation(session: Session, { allNamespaces }: CheckFlags): Promise<readonly CheckResult[]> {
   const { api, namespace } = session;
-  let operators: readonly Operator[] = [];
+  let operators: readonly OperatorDeployment[] = [];
   const crd = await unlessForbidden('CRD', async () => checkCrd(api));
   const running = await unlessForbidden('Operator', async () => {
     operators = await findOperators(api, namespace);

@@ -8,9 +8,9 @@ import type { HandoverFlags } from '../bypass/handover.ts';
 import { wakeController } from '../bypass/wake.ts';
 import { override } from '../change/ownership.ts';
 import { changeEach, conditionResult, dryRunResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
-import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
+import type { Change, SelectedRaftCluster, WaitFlags } from '../change/raft-clusters.ts';
 import { messageOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { at } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
@@ -19,9 +19,9 @@ const lift = { id: 'lift', path: ['metadata', 'annotations', disruptionGuardKey]
 /** Needs no operator. The annotation comes first, or a running operator would create the budget again. */
 export async function liftGuard(
   session: Session,
-  clusters: readonly Selected[],
+  clusters: readonly SelectedRaftCluster[],
   flags: HandoverFlags,
-): Promise<Verdict> {
+): Promise<CommandOutcome> {
   const { api } = session;
   return changeEach(session, clusters, async (cluster) => {
     const { key } = cluster;
@@ -48,9 +48,9 @@ export async function liftGuard(
 
 export async function restoreGuard(
   session: Session,
-  clusters: readonly Selected[],
+  clusters: readonly SelectedRaftCluster[],
   flags: WaitFlags,
-): Promise<Verdict> {
+): Promise<CommandOutcome> {
   const done = 'The guard is no longer lifted.';
   const restore: Change = async ({ key }) => {
     const object = await session.api.patch(raftClusters, key, {

@@ -11,7 +11,7 @@ import { profiles } from '../discover/stores.ts';
 import { describeSource } from '../discover/values.ts';
 import { verbatim } from '../io/layout.ts';
 import { CommandError } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { storeWords } from '../io/repeated-flags.ts';
 import { clientPortProblems } from '../inspect/client-port.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
@@ -30,7 +30,7 @@ export interface InitFlags extends StoreFlags {
 }
 
 /** Prints the manifest. The verdict is healthy if its settings work, even if the store is unhealthy. */
-export async function init(session: Session, targets: Targets, flags: InitFlags): Promise<Verdict> {
+export async function init(session: Session, targets: Targets, flags: InitFlags): Promise<CommandOutcome> {
   const { terminal, namespace, output = 'yaml' } = session;
   if (targets.kind !== 'StatefulSet') throw new CommandError('init needs a StatefulSet: write sts/NAME.');
   terminal.progress('Querying pods...');

@@ -5,13 +5,17 @@ import { requestedAt } from '../../controller/cache/annotation-keys.ts';
 import { raftClusters } from '../../controller/cache/resource.ts';
 import { formatMilliTime } from '../../ports/wall-time.ts';
 import { changeEach, conditionResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
-import type { Change, Selected, WaitFlags } from '../change/raft-clusters.ts';
+import type { Change, SelectedRaftCluster, WaitFlags } from '../change/raft-clusters.ts';
 import { CommandError } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
-export async function reconcile(session: Session, clusters: readonly Selected[], flags: WaitFlags): Promise<Verdict> {
+export async function reconcile(
+  session: Session,
+  clusters: readonly SelectedRaftCluster[],
+  flags: WaitFlags,
+): Promise<CommandOutcome> {
   const request: Change = async ({ key, object }) => {
     const resume = step({ kind: 'Resume', namespace: key.namespace, raftCluster: key.name }, { lead: 'Run' });
     if (isSuspended(object)) throw new CommandError(text`The RaftCluster is suspended. ${resume}`);

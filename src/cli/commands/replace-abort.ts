@@ -1,12 +1,12 @@
 import { sentences } from '../../api/advice/text.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { abort } from '../replace/end/abort.ts';
 import { requestStep } from '../replace/request.ts';
 import type { Request } from '../replace/request.ts';
 
 /** `replace --abort`. Whatever remains is a finding. */
-export async function replaceAbort(session: Session, request: Request): Promise<Verdict> {
+export async function replaceAbort(session: Session, request: Request): Promise<CommandOutcome> {
   const { terminal, output, namespace } = session;
   const notes: string[] = [];
   const unfinished: string[] = [];

@@ -2,14 +2,14 @@ import type { Message } from '../../api/advice/message.ts';
 import { sentences } from '../../api/advice/text.ts';
 import { timeoutOf } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { CommandError, messageOf, Refusal, verdictOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import { CommandError, messageOf, RefusedError, verdictOf } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Line } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
 import { requireSameBasis } from '../replace/plan/consent.ts';
 import { forUser } from '../replace/plan/plan.ts';
-import { neededPods, prepare, refusalOf, requirePermissions } from '../replace/run/prepare.ts';
+import { neededPods, prepare, replacementRefusalOf, requirePermissions } from '../replace/run/prepare.ts';
 import type { PlanFlags, PodPlan, Preparation } from '../replace/run/prepare.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
 import { inOrder } from '../replace/request.ts';
@@ -55,7 +55,7 @@ interface Run {
   hasCaughtUp: boolean;
 }
 
-export async function replace(session: Session, targets: Targets, flags: ReplaceFlags): Promise<Verdict> {
+export async function replace(session: Session, targets: Targets, flags: ReplaceFlags): Promise<CommandOutcome> {
   const { terminal, output, prompt } = session;
   if (flags.abort && flags.dryRun) throw new CommandError('--abort has no dry run.');
   if (flags.abort) return replaceAbort(session, requestOf(targets, flags));
@@ -97,7 +97,7 @@ async function planAndRun(run: Run, targets: Targets): Promise<string> {
   const request = requestOf(targets, flags);
   const preparation = await prepare(session, inspection, request, flags);
   report.plan = preparation.plans.map(({ pod, notes, losses, isForced }) => ({ pod, notes, losses, isForced }));
-  const refusal = refusalOf(preparation.plans, flags);
+  const refusal = replacementRefusalOf(preparation.plans, flags);
   if (refusal) throw refusal;
   try {
     await requirePermissions(session, preparation);
@@ -124,11 +124,11 @@ async function checkWrites({ session, report }: Run, { plans }: Preparation): Pr
   }
 }
 
-/** Does not wait for the Lease of a killed run. Throws `Refusal` unless there are no such pods. */
+/** Does not wait for the Lease of a killed run. Throws `RefusedError` unless there are no such pods. */
 async function giveBack(session: Session, pods: readonly string[]): Promise<void> {
   const notes: string[] = [];
   for (const pod of pods) notes.push(...(await abort(session, pod)).notes);
-  if (notes.length > 0) throw new Refusal(sentences('The store has no verified leader.', ...notes));
+  if (notes.length > 0) throw new RefusedError(sentences('The store has no verified leader.', ...notes));
 }
 
 async function runUnderLeases(run: Run, preparation: Preparation): Promise<string> {

@@ -5,8 +5,8 @@ import type { RestartPlan } from '../../membership/plan/disruption/restart/resta
 import { inspectNamed } from '../inspect/inspect.ts';
 import { inTermsOfFlags, timeoutOf } from '../io/arguments.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
-import { CommandError, messageOf, Refusal, verdictOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import { CommandError, messageOf, RefusedError, verdictOf } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { reaching, viaStatefulSets } from '../io/steps.ts';
 import { table } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
@@ -22,11 +22,11 @@ import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts'
 import { lostMember } from '../restart/rejoin.ts';
 import { Restarter } from '../restart/restarter.ts';
 import { selectPods } from '../restart/selection.ts';
-import type { SelectionFlags } from '../restart/selection.ts';
-import { Store } from '../operation/store.ts';
+import type { PodSelectionFlags } from '../restart/selection.ts';
+import { StoreConnection } from '../operation/store.ts';
 import { streamWarnings } from '../restart/streams.ts';
 
-export interface RestartFlags extends StoreFlags, SelectionFlags {
+export interface RestartFlags extends StoreFlags, PodSelectionFlags {
   readonly yes?: true;
   readonly dryRun?: true;
   readonly startOver?: true;
@@ -44,7 +44,11 @@ interface Report {
   warnings?: readonly string[];
 }
 
-export async function restart(session: Session, { kind, names }: Targets, flags: RestartFlags): Promise<Verdict> {
+export async function restart(
+  session: Session,
+  { kind, names }: Targets,
+  flags: RestartFlags,
+): Promise<CommandOutcome> {
   const { terminal, output, prompt } = session;
   if (kind !== 'StatefulSet') throw new CommandError('restart needs a StatefulSet, such as sts/NAME.');
   if (!flags.yes && !flags.dryRun && !prompt)
@@ -84,8 +88,8 @@ async function planAndRun(
   const inspection = await inspectNamed(session, { named, flags });
   const found = await diagnoseStore(session, { inspection }, { isQuick: true });
   if (found.usesRaft === false)
-    throw new Refusal(sentences(...notesOf(found), 'It has no quorum to protect. Restart it with kubectl.'));
-  const store = new Store(session, inspection, named, flags.dataDir);
+    throw new RefusedError(sentences(...notesOf(found), 'It has no quorum to protect. Restart it with kubectl.'));
+  const store = new StoreConnection(session, inspection, named, flags.dataDir);
   const first = await firstPoll(session, store, inspection.discovered.group[0].set.name);
   const leases = leasesOf(session, first.snapshot);
   const earlier = await Promise.all(leases.map(async (lease) => ({ set: lease.set.name, ...(await lease.read()) })));
@@ -103,14 +107,14 @@ async function planAndRun(
   for (const each of streamWarnings(selection.selected, poll.cluster.context)) warn(each);
   const hooks = hookWarnings(selection.pods, inspection.discovered.group);
   for (const hook of hooks) warn(hook);
-  if (hooks.length > 0 && (flags.yes || flags.dryRun) && !flags.allowPrestopHook) throw new Refusal(hookRefusal);
+  if (hooks.length > 0 && (flags.yes || flags.dryRun) && !flags.allowPrestopHook) throw new RefusedError(hookRefusal);
 
   if (flags.dryRun) {
     await requireFree(leases);
     if (next.kind === 'waiting') {
       const wait =
         lostMember(poll.cluster, selection)?.message ?? stalledChange(poll) ?? explain(next.message, poll.cluster);
-      throw new Refusal(text`The restart would wait first: ${inTermsOfFlags(wait)}`);
+      throw new RefusedError(text`The restart would wait first: ${inTermsOfFlags(wait)}`);
     }
     return order.length > 0 ? 'Dry run: nothing was changed.' : 'No pod needs a restart.';
   }

@@ -8,7 +8,7 @@ import { raftClustersIfAny } from '../discover/raft-clusters.ts';
 import { groupsIn } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
 import { messageOf, worstOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { inspect } from '../inspect/inspect.ts';
 import { listPods } from '../kube/snapshot.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
@@ -38,7 +38,7 @@ interface Listed {
 }
 
 /** Text rows are printed as they arrive. JSON and YAML are one document, in the order of the StatefulSets. */
-export async function scan(session: Session, flags: ScanFlags): Promise<Verdict> {
+export async function scan(session: Session, flags: ScanFlags): Promise<CommandOutcome> {
   const { api, terminal, output } = session;
   const namespace = flags.allNamespaces ? undefined : session.namespace;
   terminal.progress('Listing StatefulSets...');

@@ -5,7 +5,7 @@ import { raftClusters } from '../../controller/cache/resource.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
 import { statefulSets } from '../../kube/resource.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import { dataOf } from '../report/data.ts';
@@ -16,7 +16,7 @@ import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../diagnosis/report.ts';
 
 /** One row for each RaftCluster, as `kubectl get` without a name. Only the API server is queried. */
-export async function statusOfAll(session: Session, allNamespaces: boolean): Promise<Verdict> {
+export async function statusOfAll(session: Session, allNamespaces: boolean): Promise<CommandOutcome> {
   const { api, terminal, namespace, output } = session;
   const objects = (await api.serves(raftClusters))
     ? await api.list(raftClusters, allNamespaces ? {} : { namespace })

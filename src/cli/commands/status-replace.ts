@@ -2,10 +2,10 @@ import type { Message } from '../../api/advice/message.ts';
 import { text } from '../../api/advice/text.ts';
 import type { StoreFlags, Targets } from '../io/arguments.ts';
 import { verbatim } from '../io/layout.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Line } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
-import { previewOf } from '../replace/plan/preview.ts';
+import { previewReplacement } from '../replace/plan/preview.ts';
 import type { Replacement } from '../replace/plan/preview.ts';
 import { readSubject } from '../replace/read/subject.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
@@ -23,13 +23,13 @@ export async function statusReplace(
   targets: Targets,
   pod: string,
   flags: PreviewFlags,
-): Promise<Verdict> {
+): Promise<CommandOutcome> {
   const { terminal, namespace, output } = session;
   const inspection = await inspectTarget(session, targets, flags);
   const report = await diagnoseStore(session, { inspection }, { isQuick: true });
   const request = { store: targetWords(targets, flags), pods: [pod], scriptJoins: false };
   const subject = await readSubject(session, inspection, pod, request);
-  const replacement = previewOf(subject, flags.acceptDataLoss === true, output !== undefined);
+  const replacement = previewReplacement(subject, flags.acceptDataLoss === true, output !== undefined);
   if (output) terminal.printData({ ...dataOf(report), replacement }, output);
   else
     terminal.print([

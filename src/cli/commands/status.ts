@@ -8,7 +8,7 @@ import { statefulSets } from '../../kube/resource.ts';
 import { formatTime } from '../../ports/wall-time.ts';
 import type { Targets } from '../io/arguments.ts';
 import { CommandError, worstOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { inspectNamed } from '../inspect/inspect.ts';
 import { dataOf } from '../report/data.ts';
 import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
@@ -30,7 +30,7 @@ export interface StatusFlags extends PreviewFlags {
 /** Milliseconds between two reads of a watched RaftCluster. */
 const watchInterval = 2000;
 
-export async function status(session: Session, { kind, names }: Targets, flags: StatusFlags): Promise<Verdict> {
+export async function status(session: Session, { kind, names }: Targets, flags: StatusFlags): Promise<CommandOutcome> {
   const { watch, ...others } = flags;
   const [name] = names;
   if (kind === 'StatefulSet' && watch)

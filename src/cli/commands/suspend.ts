@@ -6,14 +6,18 @@ import { confirmHandover, readHandover } from '../bypass/handover.ts';
 import type { HandoverFlags } from '../bypass/handover.ts';
 import { override } from '../change/ownership.ts';
 import { changeEach, conditionResult, dryRunResult, isReconciled, isSuspended } from '../change/raft-clusters.ts';
-import type { Selected, WaitFlags } from '../change/raft-clusters.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { SelectedRaftCluster, WaitFlags } from '../change/raft-clusters.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { at, listAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 
 const suspension = { id: 'suspend', path: ['spec', 'suspend'], value: true } as const;
 
-export async function suspend(session: Session, clusters: readonly Selected[], flags: HandoverFlags): Promise<Verdict> {
+export async function suspend(
+  session: Session,
+  clusters: readonly SelectedRaftCluster[],
+  flags: HandoverFlags,
+): Promise<CommandOutcome> {
   return changeEach(session, clusters, async (cluster) => {
     const { risks, effect } = await effectOnRollouts(session, cluster);
     if (flags.dryRun) return dryRunResult(...risks);
@@ -32,7 +36,7 @@ export async function suspend(session: Session, clusters: readonly Selected[], f
 /** The admission policy of an older operator releases the held pods. One that cannot be read may be that one. */
 async function effectOnRollouts(
   session: Session,
-  cluster: Selected,
+  cluster: SelectedRaftCluster,
 ): Promise<{ readonly risks: readonly string[]; readonly effect?: string }> {
   if (listAt(cluster.object, 'status', 'disruptionGuard', 'heldPods').length === 0) return { risks: [] };
   const policy = await session.api.find(admissionPolicies, { name: rolloutPolicyName }).catch(() => undefined);
@@ -45,7 +49,11 @@ async function effectOnRollouts(
   return { risks: risks.length > 0 ? [effect, ...risks] : [], effect };
 }
 
-export async function resume(session: Session, clusters: readonly Selected[], flags: WaitFlags): Promise<Verdict> {
+export async function resume(
+  session: Session,
+  clusters: readonly SelectedRaftCluster[],
+  flags: WaitFlags,
+): Promise<CommandOutcome> {
   return changeEach(
     session,
     clusters,

@@ -3,7 +3,7 @@ import type { Build } from '../../api/version.ts';
 import { findOperators } from '../check/installation.ts';
 import { findLeader } from '../check/leader.ts';
 import { messageOf } from '../io/outcome.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Format, Terminal } from '../io/terminal.ts';
 import type { Session } from '../kube/session.ts';
 
@@ -19,7 +19,7 @@ export async function version(
   terminal: Terminal,
   output: Format | undefined,
   connect: (() => Promise<Session>) | undefined,
-): Promise<Verdict> {
+): Promise<CommandOutcome> {
   if (!output) terminal.print([`plugin: ${describeBuild(ownBuild)}`]);
   const operators = await connect?.()
     .then(readOperators)

@@ -4,7 +4,7 @@ import type { Message } from '../../api/advice/message.ts';
 import { evidence, text } from '../../api/advice/text.ts';
 import { messagesMissing } from '../../api/replica-problems.ts';
 import { shortCopyAdvice } from '../../membership/diagnose/pods/short-copy.ts';
-import { failureOf } from '../../membership/model/copies.ts';
+import { comparisonFailureOf } from '../../membership/model/copies.ts';
 import type { CopyDifference } from '../../membership/model/copies.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { found, orNoStep } from './findings.ts';
@@ -16,7 +16,7 @@ export function copyProblemOf(id: string, context: Context): string | undefined 
 
 /** Undefined if the comparison had a result, or there was nothing to compare. */
 export function whyNotCompared({ facts: { copies } }: Context): Message | undefined {
-  const cause = copies && failureOf(copies.comparison);
+  const cause = copies && comparisonFailureOf(copies.comparison);
   return cause && text`The copies of the streams were not compared: ${evidence('the store', cause)}.`;
 }
 

@@ -8,11 +8,11 @@ import type { Store } from '../../api/stores.ts';
 import { unheardOutsiders } from '../../membership/diagnose/pods/outside.ts';
 import { storeWords } from '../io/repeated-flags.ts';
 import { found, orNoStep } from './findings.ts';
-import type { Diagnosis } from './report.ts';
+import type { DraftReport } from './report.ts';
 import type { Subject } from './subject.ts';
 
 /** A report on a RaftCluster says already what the operator waits for. */
-export function checkDeadMembers(diagnosis: Diagnosis, subject: Subject): Diagnosis {
+export function checkDeadMembers(diagnosis: DraftReport, subject: Subject): DraftReport {
   const { members, findings, staleness, unsupported } = diagnosis;
   const { inspection, cluster } = subject;
   const listed = cluster?.spec.decommission ?? [];
@@ -50,7 +50,7 @@ export function checkDeadMembers(diagnosis: Diagnosis, subject: Subject): Diagno
   return { ...diagnosis, findings: ranked([...others, finding]) };
 }
 
-function removalSteps(diagnosis: Diagnosis, subject: Subject, count: number): readonly Step[] {
+function removalSteps(diagnosis: DraftReport, subject: Subject, count: number): readonly Step[] {
   const { namespace, name, operation } = diagnosis;
   const them = count === 1 ? 'the dead member' : 'the dead members';
   const purpose = `To have ${them} removed`;
@@ -71,7 +71,7 @@ function removalSteps(diagnosis: Diagnosis, subject: Subject, count: number): re
 }
 
 /** Kubernetes cannot show that a member without a StatefulSet is gone. The next screen has the steps that remain. */
-function decommissionSteps(diagnosis: Diagnosis, subject: Subject, values: string[]): readonly Step[] {
+function decommissionSteps(diagnosis: DraftReport, subject: Subject, values: string[]): readonly Step[] {
   const { namespace, name, operation } = diagnosis;
   const condition = 'If the members without a pod are permanently gone';
   const patch = { kind: 'Decommission', namespace, raftCluster: operation?.raftCluster ?? name, values } as const;
@@ -80,14 +80,14 @@ function decommissionSteps(diagnosis: Diagnosis, subject: Subject, values: strin
   return [step(command, { condition, lead }), step(patch, { lead: 'Then decommission them with', isSequel: true })];
 }
 
-function installation(diagnosis: Diagnosis, { given }: Subject) {
+function installation(diagnosis: DraftReport, { given }: Subject) {
   const command = { kind: 'PrintManifest', namespace: diagnosis.namespace, store: storeWords(given) } as const;
   const use = needsUser(diagnosis) ? 'follow the steps from' : 'apply the output of';
   return { command, lead: `install the operator and ${use}` };
 }
 
 /** The operator needs a user of its own in such a store before it can leave Observe mode. */
-function needsUser({ store }: Diagnosis): boolean {
+function needsUser({ store }: DraftReport): boolean {
   const { hasMessagingPort }: Store = stores[store];
   return hasMessagingPort === true;
 }

@@ -8,7 +8,7 @@ import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { found } from './findings.ts';
-import type { Diagnosis } from './report.ts';
+import type { DraftReport } from './report.ts';
 import { ifPermitted } from './unread.ts';
 import type { Subject } from './subject.ts';
 
@@ -31,7 +31,7 @@ export function pvcsInUse(
 }
 
 /** Makes such PVCs a finding. */
-export async function checkDeletingPvcs(diagnosis: Diagnosis, { reads, snapshot }: Subject): Promise<Diagnosis> {
+export async function checkDeletingPvcs(diagnosis: DraftReport, { reads, snapshot }: Subject): Promise<DraftReport> {
   const { value, unread } = await ifPermitted('the PVCs', listDeletingPvcs(reads, snapshot.namespace));
   const names = value ? pvcsInUse(value, diagnosis.statefulSets, snapshot.pods) : [];
   if (names.length === 0) return { ...diagnosis, findings: [...diagnosis.findings, ...unread] };

@@ -31,7 +31,7 @@ import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { replicaFindings } from './replicas.ts';
-import type { Diagnosis } from './report.ts';
+import type { DraftReport } from './report.ts';
 import { startFindings } from './vault-setup.ts';
 import { conclude, faultsIn, toleranceGain } from './headlines.ts';
 
@@ -43,7 +43,7 @@ export function diagnosisFromPods(
   inspection: Inspection,
   retry: readonly string[] = ['status'],
   stored: readonly MemberRow[] = [],
-): Diagnosis {
+): DraftReport {
   const { status, context, snapshot, discovered, given } = inspection;
   const [{ set, type }] = discovered.group;
   const about = { namespace: set.namespace, name: set.name, store: type, statefulSets: [...snapshot.sets.keys()] };
@@ -123,7 +123,7 @@ function inTermsOfThisRun(finding: ReportFinding): ReportFinding {
 function outOfScopeDiagnosis({
   context,
   discovered: { group },
-}: Inspection): Pick<Diagnosis, 'headlines' | 'members' | 'findings' | 'usesRaft'> | undefined {
+}: Inspection): Pick<DraftReport, 'headlines' | 'members' | 'findings' | 'usesRaft'> | undefined {
   const results = [...context.raft.newest.values()].map(({ result }) => result);
   const foreign = results.find((result) => result.kind === 'failed' && result.hasForeignVoters);
   const first = foreign ?? results[0];

@@ -23,7 +23,7 @@ import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { streamFindings } from './replicas.ts';
 import { conditionOf } from './report.ts';
-import type { Diagnosis } from './report.ts';
+import type { DraftReport } from './report.ts';
 import type { StoredCluster } from './stored-cluster.ts';
 import { findAmong, memberFinding, quoted, storedFindings } from './stored-findings.ts';
 import { unsealFindings } from './vault-setup.ts';
@@ -33,7 +33,7 @@ const shownRemovals = 5;
 const sealed: SelfReport = 'Sealed';
 
 /** The start of a diagnosis: the store as the operator last saw it, checked against the pods that exist now. */
-export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): Diagnosis {
+export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snapshot): DraftReport {
   const { name, spec, status } = cluster;
   const rows = status.members ?? [];
   const sealedPods = (status.absentees ?? []).filter(({ selfReport }) => selfReport === sealed).map(({ pod }) => pod);

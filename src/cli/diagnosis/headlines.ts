@@ -8,7 +8,7 @@ import { inRange } from '../../membership/model/observation.ts';
 import { startingReason } from '../../membership/views/cold-start.ts';
 import { faultTolerance } from '../../membership/views/quorum.ts';
 import { ordinalIn } from '../../membership/views/responses.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
 import { expiryWarning, hasExpiredCertificate } from './certificates.ts';
 import { domainReport, lossOf } from './failure-domains.ts';
@@ -16,7 +16,7 @@ import { found } from './findings.ts';
 import { otherPodsOf } from './members.ts';
 import type { MemberReport } from './members.ts';
 import { conditionOf, isHealthy } from './report.ts';
-import type { Counts, Diagnosis } from './report.ts';
+import type { Counts, DraftReport } from './report.ts';
 
 /** Findings that the member table cannot show, because they need no verified leader. */
 interface OtherFindings {
@@ -39,7 +39,7 @@ export function conclude(
   members: readonly MemberReport[],
   snapshot: Snapshot,
   { sealedPods, downPods, outsiders, guard, readFailure, hasUncomparedCopies }: OtherFindings,
-): Counts & Pick<Diagnosis, 'headlines' | 'certificates' | 'members' | 'otherPods'> {
+): Counts & Pick<DraftReport, 'headlines' | 'certificates' | 'members' | 'otherPods'> {
   const counts = countsOf(status, members);
   const sealed = [
     ...new Set([...sealedPods, ...members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []))]),
@@ -82,7 +82,7 @@ export function conclude(
   const hasMargin =
     hasLeader && !faultsIn(status).some(({ source }) => source === 'StoreAlarm' || source === 'Serving');
   const margin = hasMargin ? toleranceSummary(counts, members) : [];
-  const as = (verdict: Verdict, texts: readonly string[]) => texts.map((text) => ({ verdict, text }));
+  const as = (verdict: CommandOutcome, texts: readonly string[]) => texts.map((text) => ({ verdict, text }));
   const headlines = [
     ...as('findings', findings),
     ...as('unknown', unknowns),

@@ -9,26 +9,30 @@ import { counted, someOf } from '../../api/text.ts';
 import { withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
 import type { ReplicaPlacement, UnknownPlacement } from '../../membership/model/evidence.ts';
 import { quorumOf } from '../../membership/views/quorum.ts';
-import { readPlacement } from '../inspect/placement.ts';
+import { readGroupPlacement } from '../inspect/placement.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
 import { storeArgumentsOf, storeWords } from '../io/repeated-flags.ts';
 import { found } from './findings.ts';
 import type { MemberReport } from './members.ts';
 import { podFailures } from './pod-failure.ts';
 import type { Subject } from './subject.ts';
-import type { Diagnosis } from './report.ts';
+import type { DraftReport } from './report.ts';
 
 /** Beyond this, a screen has no room for the cause. */
 const mostNames = 10;
 
 /** Names the streams that are offline because pods do not run. Reads nothing while all pods run. */
-export async function checkOfflineStreams(diagnosis: Diagnosis, { session, inspection }: Subject): Promise<Diagnosis> {
+export async function checkOfflineStreams(
+  diagnosis: DraftReport,
+  { session, inspection }: Subject,
+): Promise<DraftReport> {
   if (!inspection) return diagnosis;
   const { context, snapshot } = inspection;
   const failures = podFailures(snapshot, context.settings);
   const down = diagnosis.members.filter(({ state, pod = '' }) => state === 'not live' && failures.has(pod));
   if (down.length === 0 || !context.state.leader) return diagnosis;
-  const placement = context.facts.replicaPlacement ?? (await readPlacement(session, inspection, { withHidden: true }));
+  const placement =
+    context.facts.replicaPlacement ?? (await readGroupPlacement(session, inspection, { withHidden: true }));
   const findings = placement ? offlineFindings(placement, down, diagnosis) : [];
   return findings.length > 0 ? { ...diagnosis, findings: ranked([...diagnosis.findings, ...findings]) } : diagnosis;
 }
@@ -36,7 +40,7 @@ export async function checkOfflineStreams(diagnosis: Diagnosis, { session, inspe
 function offlineFindings(
   placement: ReplicaPlacement,
   down: readonly MemberReport[],
-  { members, namespace }: Diagnosis,
+  { members, namespace }: DraftReport,
 ): readonly Finding[] {
   const pods = down.map(({ pod = '' }) => pod);
   const unnamed = ({ cause, fact }: UnknownPlacement) => {

@@ -27,7 +27,7 @@ import { readErrorFindings } from './access-advice.ts';
 import { found } from './findings.ts';
 import type { ReportFinding } from './findings.ts';
 import type { MemberReport } from './members.ts';
-import type { Diagnosis } from './report.ts';
+import type { DraftReport } from './report.ts';
 import { inStopOrder } from './room.ts';
 
 /** The names of the streams that these members hold, or may hold. Undefined if that is unknown. */
@@ -112,7 +112,7 @@ interface ScaleDown {
 }
 
 /** What a plain scale-down does to the streams, and how to scale down safely. */
-export function scaleDownAdvice(scaleDown: ScaleDown, diagnosis: Diagnosis, context: Context): readonly Message[] {
+export function scaleDownAdvice(scaleDown: ScaleDown, diagnosis: DraftReport, context: Context): readonly Message[] {
   if (!dataPolicyOf(context).evacuation) return [];
   const staying = diagnosis.members.filter((member) => member.state !== 'dead' && !scaleDown.stopped.includes(member));
   const kept = ({ members }: ReplicaGroup) => staying.filter(({ id }) => members.includes(id)).length;
@@ -136,7 +136,7 @@ export function scaleDownAdvice(scaleDown: ScaleDown, diagnosis: Diagnosis, cont
   ].flat();
 }
 
-function safeWay({ replicas }: ScaleDown, { operation, namespace, name }: Diagnosis): Message {
+function safeWay({ replicas }: ScaleDown, { operation, namespace, name }: DraftReport): Message {
   const how =
     'To scale down safely, set spec.replicas of a RaftCluster in Automatic mode (docs/guides/scaling.md). ' +
     'The operator then evacuates each member before its pod stops.';

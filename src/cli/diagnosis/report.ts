@@ -3,7 +3,7 @@ import type { Message } from '../../api/advice/message.ts';
 import type { Condition, ConditionType } from '../../api/conditions.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import type { StoreType } from '../../api/stores.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import type { DomainReport } from './failure-domains.ts';
 import type { ReportFinding } from './findings.ts';
 import type { MemberReport, OtherPod } from './members.ts';
@@ -11,13 +11,13 @@ import type { Operation } from './operation.ts';
 import type { Room } from './room.ts';
 
 /** What the plugin knows about a store. Only `diagnoseStore` makes one, and `dataOf` makes its JSON. */
-export interface Report extends Diagnosis {
-  readonly verdict: Verdict;
+export interface Report extends DraftReport {
+  readonly verdict: CommandOutcome;
   readonly summary: string;
 }
 
 /** A report before its verdict, as one check passes it to the next. A count that is not known is absent. */
-export interface Diagnosis extends Counts {
+export interface DraftReport extends Counts {
   readonly namespace: string;
   readonly name: string;
   readonly store: StoreType;
@@ -61,7 +61,7 @@ export interface Preview {
   readonly streamsAtRisk?: readonly string[];
   /** Whether those streams fit on the other members. Absent if nothing would move. */
   readonly room?: Room;
-  readonly verdict: Verdict;
+  readonly verdict: CommandOutcome;
   readonly summary: string;
   readonly notes: readonly Message[];
 }
@@ -69,12 +69,12 @@ export interface Preview {
 /** One sentence of the summary. */
 export interface Headline {
   /** Healthy for one that only adds to the others, such as the fault tolerance. */
-  readonly verdict: Verdict;
+  readonly verdict: CommandOutcome;
   /** Absent if another headline implies it. */
   readonly text?: string;
 }
 
-export function isHealthy({ headlines }: Pick<Diagnosis, 'headlines'>): boolean {
+export function isHealthy({ headlines }: Pick<DraftReport, 'headlines'>): boolean {
   return headlines.every(({ verdict }) => verdict === 'healthy');
 }
 

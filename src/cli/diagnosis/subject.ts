@@ -9,7 +9,7 @@ import type { Snapshot } from '../kube/snapshot.ts';
 import type { StoredCluster } from './stored-cluster.ts';
 
 /** What a diagnosis starts from. */
-export type Source = QueriedStore | { readonly cluster: StoredCluster; readonly snapshot: Snapshot };
+export type DiagnosisSource = QueriedStore | { readonly cluster: StoredCluster; readonly snapshot: Snapshot };
 
 export interface QueriedStore {
   readonly inspection: Inspection;

@@ -20,7 +20,7 @@ import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
 import { observe } from './observe.ts';
-import type { Access, Observed, Query } from './observe.ts';
+import type { Access, ObservedStore, StoreQuery } from './observe.ts';
 import { Tunnels } from './tunnels.ts';
 
 interface InspectOptions {
@@ -31,10 +31,10 @@ interface InspectOptions {
   readonly flags: StoreFlags;
   readonly mayUseSecrets: boolean;
   readonly isForManifest?: boolean;
-  readonly scaling?: Query['scaling'];
+  readonly scaling?: StoreQuery['scaling'];
 }
 
-export interface Inspection extends Observed {
+export interface Inspection extends ObservedStore {
   /** For printed commands. */
   readonly given: StoreArguments;
   readonly discovered: DiscoveredStore;
@@ -136,7 +136,7 @@ async function inspectOnce(
       credentials: valuesOf(credentials, ca?.value),
       username: credentials.username?.value,
     });
-    const query = async (discovered: DiscoveredStore): Promise<Observed> =>
+    const query = async (discovered: DiscoveredStore): Promise<ObservedStore> =>
       observe({
         ...accessTo(discovered),
         snapshot,
@@ -219,7 +219,7 @@ function describeUse(
   return accountUsers ? [...lines, `using the account users in Secret ${accountUsers.secret}.`] : lines;
 }
 
-function valuesOf(credentials: StoreCredentials, ca: string | undefined): Query['credentials'] {
+function valuesOf(credentials: StoreCredentials, ca: string | undefined): StoreQuery['credentials'] {
   const { token, password, apiKey, certificate, privateKey, accountUsers } = credentials;
   return {
     kind: 'read',
@@ -247,7 +247,7 @@ async function firstCertificate(
 }
 
 /** A template for each StatefulSet whose pods do not name their members after themselves. */
-function memberIdsIn({ context: { raft, settings } }: Observed): readonly (readonly [string, string])[] {
+function memberIdsIn({ context: { raft, settings } }: ObservedStore): readonly (readonly [string, string])[] {
   return settings.statefulSets.flatMap(({ set }) => {
     const pods = [...raft.views, ...raft.misnamed].flatMap(({ pod, view }) => {
       const ordinal = ordinalIn(set, pod);

@@ -1,4 +1,4 @@
-import { differencesAfter, failureOf } from '../../membership/model/copies.ts';
+import { differencesAfter, comparisonFailureOf } from '../../membership/model/copies.ts';
 import type { CopyComparison, CopyDifference } from '../../membership/model/copies.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { neverCompared } from '../../membership/state/copy-history.ts';
@@ -31,7 +31,7 @@ export function withLastingCopies(driver: StoreDriver): StoreDriver {
 async function withRetries(compare: () => Promise<CopyComparison>, sleep: Sleep): Promise<CopyComparison> {
   let comparison = await compare();
   for (const pause of retryPauses) {
-    if (failureOf(comparison) === undefined) break;
+    if (comparisonFailureOf(comparison) === undefined) break;
     await sleep(pause);
     comparison = await compare();
   }

@@ -31,7 +31,7 @@ import { createTunnelMessaging } from './messaging.ts';
 import { createTunnelClient } from './tunnels.ts';
 import type { Tunnels } from './tunnels.ts';
 
-export interface Query {
+export interface StoreQuery {
   readonly spec: RaftClusterSpec;
   readonly snapshot: Snapshot;
   /** For PVCs, which are read only without a leader. */
@@ -47,11 +47,11 @@ export interface Query {
   readonly status?: RaftClusterStatus;
 }
 
-export type Access = Pick<Query, 'spec' | 'credentials' | 'username'>;
+export type Access = Pick<StoreQuery, 'spec' | 'credentials' | 'username'>;
 
-type Route = Access & Pick<Query, 'tunnels' | 'clock'>;
+type Route = Access & Pick<StoreQuery, 'tunnels' | 'clock'>;
 
-export interface Observed {
+export interface ObservedStore {
   /** What the operator would write for this spec at its first reconcile. */
   readonly status: RaftClusterStatus;
   readonly context: Context;
@@ -60,7 +60,7 @@ export interface Observed {
 }
 
 /** Polls once with the operator's `Observer` and assesses the result with `decide`, whose action is discarded. */
-export async function observe(query: Query): Promise<Observed> {
+export async function observe(query: StoreQuery): Promise<ObservedStore> {
   const { spec, snapshot, scaling, clock } = query;
   const { traits } = drivers[spec.store.type];
   const settings = settingsOf(snapshot.namespace, spec);
@@ -138,7 +138,7 @@ function withStorageCheck(driver: StoreDriver): StoreDriver {
 
 /** The only way in which the plugin changes a store. Undefined if the pod has no address, or no longer leads. */
 export async function withLeader<T>(
-  query: Query,
+  query: StoreQuery,
   leader: string,
   change: (node: AdminNode, driver: StoreDriver) => Promise<T>,
 ): Promise<T | undefined> {

@@ -13,7 +13,7 @@ interface Extras {
 }
 
 /** Undefined if the store has no replica groups. */
-export async function readPlacement(
+export async function readGroupPlacement(
   { forward, clock }: Session,
   inspection: Inspection,
   { withConsumers = false, withHidden = false }: Extras,

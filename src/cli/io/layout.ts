@@ -4,12 +4,12 @@ import { leadOf, lineOf, render } from '../../api/advice/message.ts';
 import type { Message, MessagePart } from '../../api/advice/message.ts';
 import { fromParts, partsOf } from '../../api/advice/text.ts';
 import type { Evidence } from '../../api/advice/text.ts';
-import type { Verdict } from './outcome.ts';
+import type { CommandOutcome } from './outcome.ts';
 
-export type Span = Message | { readonly text: Message; readonly tone: Verdict };
+export type Span = Message | { readonly text: Message; readonly tone: CommandOutcome };
 
 /** A span as it is shown. */
-export type Run = string | { readonly text: string; readonly tone: Verdict };
+export type ShownSpan = string | { readonly text: string; readonly tone: CommandOutcome };
 
 /** Text to the right of a lead, which is never wrapped. */
 export interface Hanging {
@@ -40,7 +40,7 @@ const minRoom = 20;
 const tab = 2;
 
 /** The lines of the screen. Only the first is not indented, so text from the cluster cannot pose as another entry. */
-export function layOut(line: Line, { width, wrapsRows, shell, printable }: Page): readonly (readonly Run[])[] {
+export function layOut(line: Line, { width, wrapsRows, shell, printable }: Page): readonly (readonly ShownSpan[])[] {
   const { lead: given, body, isRow = false } = asHanging(line);
   const shown = (span: Span) => withText(span, printable(inline(messageIn(span), shell)));
   const lead = given.map(shown);
@@ -65,8 +65,8 @@ function asHanging(line: Line): Hanging {
 }
 
 /** Runs of prose, and the commands between them as strings. */
-function blocksOf(spans: readonly Span[], shell: Shell): readonly (readonly Run[] | string)[] {
-  const blocks: (Run[] | string)[] = [];
+function blocksOf(spans: readonly Span[], shell: Shell): readonly (readonly ShownSpan[] | string)[] {
+  const blocks: (ShownSpan[] | string)[] = [];
   for (const span of spans)
     for (const { text, isCommand } of piecesOf(messageIn(span), shell)) {
       const last = blocks.at(-1);
@@ -119,9 +119,9 @@ function quoted({ source, text }: Evidence): string {
 }
 
 /** A sentence that does not fit on the current line starts a new one, so that few are broken. */
-function fill(spans: readonly Run[], firstRoom: number, room: number): readonly (readonly Run[])[] {
+function fill(spans: readonly ShownSpan[], firstRoom: number, room: number): readonly (readonly ShownSpan[])[] {
   const text = plain(spans);
-  const lines: (readonly Run[])[] = [];
+  const lines: (readonly ShownSpan[])[] = [];
   for (let start = 0; start < text.length;) {
     const end = start + lineLength(text.slice(start), lines.length === 0 ? firstRoom : room);
     lines.push(slice(spans, start, end));
@@ -140,7 +140,7 @@ function lineLength(text: string, room: number): number {
   return sentences ?? (words > 0 ? words : (/^ *[^ ]*/.exec(text)?.[0].length ?? text.length));
 }
 
-function slice(spans: readonly Run[], start: number, end: number): readonly Run[] {
+function slice(spans: readonly ShownSpan[], start: number, end: number): readonly ShownSpan[] {
   let offset = 0;
   return spans.flatMap((span) => {
     const text = textOf(span).slice(Math.max(0, start - offset), Math.max(0, end - offset));
@@ -171,7 +171,7 @@ function messageIn(span: Span): Message {
   return typeof span === 'object' && 'tone' in span ? span.text : span;
 }
 
-function withText(span: Span, text: string): Run {
+function withText(span: Span, text: string): ShownSpan {
   return typeof span === 'object' && 'tone' in span ? { tone: span.tone, text } : text;
 }
 

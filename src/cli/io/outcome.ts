@@ -1,12 +1,12 @@
 import { render } from '../../api/advice/message.ts';
 import type { Message } from '../../api/advice/message.ts';
 
-export type Verdict = 'healthy' | 'findings' | 'unknown';
+export type CommandOutcome = 'healthy' | 'findings' | 'unknown';
 
-export const exitCodes: Readonly<Record<Verdict, number>> = { healthy: 0, findings: 1, unknown: 2 };
+export const exitCodes: Readonly<Record<CommandOutcome, number>> = { healthy: 0, findings: 1, unknown: 2 };
 
 /** Findings take precedence over unknown. */
-export function worstOf(verdicts: readonly Verdict[]): Verdict {
+export function worstOf(verdicts: readonly CommandOutcome[]): CommandOutcome {
   return (['findings', 'unknown'] as const).find((verdict) => verdicts.includes(verdict)) ?? 'healthy';
 }
 
@@ -22,11 +22,11 @@ export class CommandError extends Error {
 }
 
 /** A command that would change something found a reason not to. It counts as a finding. */
-export class Refusal extends CommandError {}
+export class RefusedError extends CommandError {}
 
 /** The verdict of a command that has failed with this error. */
-export function verdictOf(error: unknown): Verdict {
-  return error instanceof Refusal ? 'findings' : 'unknown';
+export function verdictOf(error: unknown): CommandOutcome {
+  return error instanceof RefusedError ? 'findings' : 'unknown';
 }
 
 /** What to tell the user, with the steps of the error. */

@@ -10,7 +10,7 @@ import { text as words } from '../../api/advice/text.ts';
 import { withPaths } from '../../api/links.ts';
 import type { Environment } from '../../http/proxy-from-environment.ts';
 import { layOut, textOf } from './layout.ts';
-import type { Line, Run, Span } from './layout.ts';
+import type { Line, ShownSpan, Span } from './layout.ts';
 
 export type Format = 'json' | 'yaml';
 
@@ -102,7 +102,7 @@ export class Terminal {
     this.#err.write(eraseLine + escapeText(withPaths(text)).slice(0, this.#widthOf(this.#err) - 1));
   }
 
-  #layOut(stream: Stream, lines: readonly Line[]): readonly (readonly Run[])[] {
+  #layOut(stream: Stream, lines: readonly Line[]): readonly (readonly ShownSpan[])[] {
     const page = {
       width: this.#widthOf(stream),
       wrapsRows: stream.isTTY === true,
@@ -119,7 +119,7 @@ export class Terminal {
   }
 
   #write(stream: Stream, lines: readonly Line[], hasColour: boolean): void {
-    const paint = (span: Run) =>
+    const paint = (span: ShownSpan) =>
       hasColour && typeof span !== 'string'
         ? styleText(colours[span.tone], span.text, { validateStream: false })
         : textOf(span);

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
 
-import { Refusal } from './outcome.ts';
+import { RefusedError } from './outcome.ts';
 import { escapeText } from './terminal.ts';
 
 /** Reads one line from the terminal. The end of the input counts as an empty reply. */
@@ -16,7 +16,7 @@ export async function prompt(
 }
 
 export function requireYes(reply: string | undefined): void {
-  if (!/^y(es)?$/i.test(reply?.trim() ?? '')) throw new Refusal('Not confirmed. Nothing was changed.');
+  if (!/^y(es)?$/i.test(reply?.trim() ?? '')) throw new RefusedError('Not confirmed. Nothing was changed.');
 }
 
 /** Aborts at the first termination signal. A second one ends the process. */

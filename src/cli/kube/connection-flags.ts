@@ -42,7 +42,7 @@ export function addConnectionFlags(program: Command): Command {
   const options = [
     ...textFlags.map(option),
     ...booleanFlags.map((flag) => option(flag).argParser((text) => parseBoolean(text, flag))),
-    option('--request-timeout').argParser(parseTimeout),
+    option('--request-timeout').argParser(parseRequestTimeout),
     option('--as-group').argParser((group, groups?: readonly string[]) => [...(groups ?? []), group]),
     option('--as-user-extra').argParser(addExtra),
   ];
@@ -86,7 +86,7 @@ const durationPart = /(\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h)/g;
 const maxTimeout = 2 ** 31 - 1;
 
 /** Converts whole seconds, or a Go duration such as `1m30s`, to milliseconds. */
-export function parseTimeout(text: string): number {
+export function parseRequestTimeout(text: string): number {
   const duration = /^\d+$/.test(text) ? `${text}s` : text;
   if (duration.replaceAll(durationPart, '') !== '')
     throw new CommandError(`--request-timeout takes a duration such as 30s or 2m, not "${text}".`);

@@ -3,10 +3,14 @@ import { text } from '../../api/advice/text.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import { CommandError } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
-import type { Poll, Store } from './store.ts';
+import type { Poll, StoreConnection } from './store.ts';
 
 /** Right after an upgrade, the controller may not have reported the new revision yet. */
-export async function firstPoll({ clock, namespace }: Session, store: Store, raftCluster: string): Promise<Poll> {
+export async function firstPoll(
+  { clock, namespace }: Session,
+  store: StoreConnection,
+  raftCluster: string,
+): Promise<Poll> {
   const status = step({ kind: 'ShowStatus', namespace, raftCluster }, { lead: 'For details, run' });
   for (let attempt = 0; attempt < 10; attempt++, await clock.sleep(1000)) {
     const poll = await store.poll();

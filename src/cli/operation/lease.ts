@@ -5,7 +5,7 @@ import { KubeError } from '../../kube/kube-error.ts';
 import type * as k8s from '../../kube/models.ts';
 import { leases } from '../../kube/resource.ts';
 import { formatMicroTime, formatTime, parseTime } from '../../ports/wall-time.ts';
-import { Refusal } from '../io/outcome.ts';
+import { RefusedError } from '../io/outcome.ts';
 import { textAt } from '../kube/api.ts';
 import type { Session } from '../kube/session.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
@@ -86,7 +86,7 @@ export class OperationLease {
     return holderOf(await this.#find()) !== this.#holder;
   }
 
-  /** Throws `Refusal` if the Lease was lost. With `selected`, it also records the pods of a restart. */
+  /** Throws `RefusedError` if the Lease was lost. With `selected`, it also records the pods of a restart. */
   async renew(selected?: readonly string[]): Promise<void> {
     const lease = await this.#own();
     this.#selected ??= selected;
@@ -161,8 +161,8 @@ export class OperationLease {
     else await api.create(leases, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec });
   }
 
-  #taken(): Refusal {
-    return new Refusal(
+  #taken(): RefusedError {
+    return new RefusedError(
       `Another restart or replacement of StatefulSet ${this.set.name} is running (Lease ${this.#key.name}).`,
     );
   }
@@ -179,7 +179,7 @@ export function leasesOf(session: Session, { sets }: Snapshot): readonly Operati
 export async function requireFree(all: readonly OperationLease[]): Promise<void> {
   const states = await Promise.all(all.map(async (lease) => lease.read()));
   if (states.some(({ isHeld }) => isHeld))
-    throw new Refusal('Another restart or replacement is running, or was killed.');
+    throw new RefusedError('Another restart or replacement is running, or was killed.');
 }
 
 function holderOf(lease: k8s.Lease | undefined): string | undefined {

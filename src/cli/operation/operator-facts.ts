@@ -11,7 +11,7 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import type { OperatorFacts } from '../../membership/plan/disruption/restart/request.ts';
 import { isResizing } from '../../membership/state/memory.ts';
 import { quoteCondition } from '../io/conditions.ts';
-import { Refusal } from '../io/outcome.ts';
+import { RefusedError } from '../io/outcome.ts';
 import { listAt, textAt } from '../kube/api.ts';
 import type { Api } from '../kube/api.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
@@ -19,7 +19,7 @@ import { readRaftCluster } from '../diagnosis/stored-cluster.ts';
 import type { StoredCluster } from '../diagnosis/stored-cluster.ts';
 import { conditionOf } from '../diagnosis/report.ts';
 
-export interface Operator extends OperatorFacts {
+export interface ManagingOperator extends OperatorFacts {
   /** Why the RaftCluster is stalled, if it is. */
   readonly stall?: Message;
   /** It has recorded a membership change that may still take effect. */
@@ -31,7 +31,7 @@ export interface Operator extends OperatorFacts {
 }
 
 /** What the operator does with these StatefulSets. Undefined only if it is verified that no RaftCluster names one. */
-export async function readOperator(api: Api, { namespace, sets }: Snapshot): Promise<Operator | undefined> {
+export async function readOperator(api: Api, { namespace, sets }: Snapshot): Promise<ManagingOperator | undefined> {
   const objects = (await api.serves(raftClusters)) ? await api.list(raftClusters, { namespace }) : [];
   const [object, rival] = objects.filter((each) =>
     listAt(each, 'spec', 'members').some((member) => sets.has(textAt(member, 'statefulSet') ?? '')),
@@ -39,7 +39,8 @@ export async function readOperator(api: Api, { namespace, sets }: Snapshot): Pro
   if (!object) return undefined;
   const stored = readRaftCluster(object);
   const { name, spec, status } = stored;
-  if (rival) throw new Refusal(`RaftClusters ${name} and ${rival.metadata.name} both cover the store. Delete one.`);
+  if (rival)
+    throw new RefusedError(`RaftClusters ${name} and ${rival.metadata.name} both cover the store. Delete one.`);
   const cluster = projectCluster(object);
   const { size, disruptionGuard, suspend, automatic } = settingsOf(namespace, spec);
   const set = size && sets.get(size.set);
@@ -74,6 +75,6 @@ function isHandled({ generation, status }: StoredCluster, request: string | unde
 }
 
 /** Whatever else a restart waits for, it cannot continue before the user has dealt with this. */
-export function stalledChange({ operator }: { readonly operator: Operator | undefined }): Message | undefined {
+export function stalledChange({ operator }: { readonly operator: ManagingOperator | undefined }): Message | undefined {
   return operator?.isChanging === true ? operator.stall : undefined;
 }

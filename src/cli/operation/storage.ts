@@ -9,7 +9,7 @@ import { persistentVolumeClaims } from '../../kube/resource.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
 import { configuredDataDirectory } from '../discover/data-directory.ts';
 import type { Workload } from '../discover/workloads.ts';
-import { Refusal } from '../io/outcome.ts';
+import { RefusedError } from '../io/outcome.ts';
 import type { Api } from '../kube/api.ts';
 import type { Pod } from '../kube/snapshot.ts';
 
@@ -20,7 +20,7 @@ interface Directories {
   readonly reported?: string | undefined;
 }
 
-/** The operator's storage check, with the data directory that discovery found. Throws `Refusal` if that is unknown. */
+/** The operator's storage check, with the data directory that discovery found. Throws `RefusedError` if that is unknown. */
 export async function readStorage(
   api: Pick<Api, 'find'>,
   workload: Workload,
@@ -48,7 +48,7 @@ export async function readStorage(
     if (known) return known;
     const paths = pathsIn(spec, (isMoved ? undefined : dataDir) ?? configuredIn(spec));
     if (paths) return paths;
-    throw new Refusal(
+    throw new RefusedError(
       `The data of pod ${pod.name} may not survive a restart: its data directory is unknown. Pass --data-dir.`,
     );
   };

@@ -10,15 +10,15 @@ import { eligiblePods } from '../inspect/inspect.ts';
 import type { Inspection } from '../inspect/inspect.ts';
 import { withRecordedDifferences } from '../inspect/lasting-copies.ts';
 import { observe, withLeader } from '../inspect/observe.ts';
-import type { Query } from '../inspect/observe.ts';
-import { readPlacement } from '../inspect/placement.ts';
+import type { StoreQuery } from '../inspect/observe.ts';
+import { readGroupPlacement } from '../inspect/placement.ts';
 import { Tunnels } from '../inspect/tunnels.ts';
-import { Refusal } from '../io/outcome.ts';
+import { RefusedError } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { listPods, snapshotOf } from '../kube/snapshot.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
 import { readOperator } from './operator-facts.ts';
-import type { Operator } from './operator-facts.ts';
+import type { ManagingOperator } from './operator-facts.ts';
 import { readStorage } from './storage.ts';
 
 /** One poll of the store, with what Kubernetes showed before it. */
@@ -27,13 +27,13 @@ export interface Poll {
   readonly cluster: ClusterAssessment;
   readonly unreached: ReadonlyMap<string, string>;
   /** Read after the store. */
-  readonly operator: Operator | undefined;
+  readonly operator: ManagingOperator | undefined;
   /** Milliseconds since the oldest response was requested. */
   readonly age: () => number;
 }
 
 /** The store that a restart or a replacement works on. Nothing is cached between two polls. */
-export class Store {
+export class StoreConnection {
   readonly #session: Session;
   readonly #inspection: Inspection;
   readonly #named: readonly string[];
@@ -83,7 +83,7 @@ export class Store {
       const directories = { named: this.#dataDir, reported: reportedDirectory(pod.uid, cluster.context.facts) };
       return readStorage(this.#session.api, workload, pod, directories).then((found) => [pod.uid, found] as const);
     });
-    const placement = readPlacement(this.#session, this.inspectionAt(poll), { withConsumers: true });
+    const placement = readGroupPlacement(this.#session, this.inspectionAt(poll), { withConsumers: true });
     const [storage, replicaPlacement] = await Promise.all([Promise.all(entries), placement]);
     const facts = { ...cluster.context.facts, storage: new Map(storage), replicaPlacement };
     const context = withRecordedDifferences({ ...cluster.context, facts }, poll.operator?.differences);
@@ -122,12 +122,12 @@ export class Store {
       const object = objects.find(({ metadata }) => metadata.uid === uid);
       const set = object && projectSet(object);
       if (set?.generation === generation && !set.deleting) return set;
-      throw new Refusal(`StatefulSet ${name} was changed or deleted after the plan was made.`);
+      throw new RefusedError(`StatefulSet ${name} was changed or deleted after the plan was made.`);
     });
     return snapshotOf(namespace, sets, pods);
   }
 
-  async #connected<T>(snapshot: Snapshot, pods: readonly Pod[], use: (query: Query) => Promise<T>): Promise<T> {
+  async #connected<T>(snapshot: Snapshot, pods: readonly Pod[], use: (query: StoreQuery) => Promise<T>): Promise<T> {
     const { api, clock, forward } = this.#session;
     const { access, discovered } = this.#inspection;
     const tunnels = new Tunnels(forward);

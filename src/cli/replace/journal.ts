@@ -17,7 +17,7 @@ export class Journal {
     return this.#records;
   }
 
-  /** Throws `Refusal` if a Lease was lost. So does `save`. */
+  /** Throws `RefusedError` if a Lease was lost. So does `save`. */
   async renew(): Promise<void> {
     await Promise.all(this.#leases.map(async (lease) => lease.renew()));
   }

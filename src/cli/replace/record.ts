@@ -43,7 +43,7 @@ export function parseRecords(json: string | undefined): readonly ReplacementReco
   }
 }
 
-export async function readRecords(leases: readonly OperationLease[]): Promise<readonly ReplacementRecord[]> {
+export async function readReplacementRecords(leases: readonly OperationLease[]): Promise<readonly ReplacementRecord[]> {
   const stored = await Promise.all(leases.map(async (lease) => lease.readReplacements()));
   return stored.flatMap(parseRecords);
 }

@@ -2,7 +2,7 @@
 import { counted } from '../../api/text.ts';
 import { textOf } from '../io/layout.ts';
 import type { Span } from '../io/layout.ts';
-import type { Verdict } from '../io/outcome.ts';
+import type { CommandOutcome } from '../io/outcome.ts';
 import { screenSize, table } from '../io/terminal.ts';
 import type { Line } from '../io/terminal.ts';
 import type { MemberReport } from '../diagnosis/members.ts';
@@ -11,7 +11,7 @@ import type { Report } from '../diagnosis/report.ts';
 /** A member, or a pod that is not known to be one. */
 type Row = Pick<MemberReport, 'name' | 'podStatus'> & Partial<MemberReport>;
 
-const tones: Readonly<Record<MemberReport['state'], Verdict>> = {
+const tones: Readonly<Record<MemberReport['state'], CommandOutcome>> = {
   live: 'healthy',
   dead: 'findings',
   'not live': 'findings',

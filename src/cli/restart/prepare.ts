@@ -7,22 +7,22 @@ import { nonMemberPods, nonVoterPods } from '../../membership/plan/disruption/re
 import { planRestart, podsToRepair } from '../../membership/plan/disruption/restart/restart.ts';
 import type { RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import type { Hold } from '../../membership/plan/disruption/rollout/hold.ts';
-import { Refusal } from '../io/outcome.ts';
+import { RefusedError } from '../io/outcome.ts';
 import { seedAdvice } from './rejoin.ts';
-import type { Selection } from './selection.ts';
+import type { PodSelection } from './selection.ts';
 import type { Poll } from '../operation/store.ts';
 
 export interface Prepared {
-  readonly selection: Selection;
+  readonly selection: PodSelection;
   readonly plan: RestartPlan;
   /** What the user has to know before confirming the plan. */
   readonly warnings: readonly string[];
 }
 
 /** Adapts the requested restart to the state of the store. What is decided here holds until the restart ends. */
-export function prepareRestart(requested: Selection, poll: Poll, acceptsLosses: boolean, now: Moment): Prepared {
+export function prepareRestart(requested: PodSelection, poll: Poll, acceptsLosses: boolean, now: Moment): Prepared {
   const { cluster } = poll;
-  const restartOf = (selection: Selection) => ({ ...selection, ...poll, failingSince: undefined, now });
+  const restartOf = (selection: PodSelection) => ({ ...selection, ...poll, failingSince: undefined, now });
   // A pod that only lacks a seed is meant to be a member.
   const nonMembers = nonMemberPods(cluster).filter((pod) => seedAdvice(pod, cluster) === undefined);
   const whole = { ...requested, nonVoters: nonVoterPods(cluster), nonMembers };
@@ -38,14 +38,14 @@ export function refusalFor(
   { message, isAcceptable }: Pick<Hold, 'message' | 'isAcceptable'>,
   { losses }: RestartPlan,
   cluster: ClusterAssessment,
-): Refusal {
-  if (isAcceptable !== true) return new Refusal(explain(message, cluster));
+): RefusedError {
+  if (isAcceptable !== true) return new RefusedError(explain(message, cluster));
   const lost = explain(sentences(...losses.map((loss) => sentences(loss.message, loss.remedy))), cluster);
-  return new Refusal(text`${lost} To restart anyway and lose data, pass --accept-data-loss.`);
+  return new RefusedError(text`${lost} To restart anyway and lose data, pass --accept-data-loss.`);
 }
 
 /** What a finished restart has verified. */
-export function describeDone(selection: Selection): string {
+export function describeDone(selection: PodSelection): string {
   if (selection.isRepair === true)
     return 'Done. The stopped pods are back, and the store has a quorum. The rolling update continues with any others.';
   const outside = selectedNonMembers(selection);
@@ -53,13 +53,13 @@ export function describeDone(selection: Selection): string {
   return `Done. Every restarted member is live. Ready, but not verified to be a member: ${someOf(outside)}.`;
 }
 
-function repairOf(stopped: readonly string[], selection: Selection): Selection {
+function repairOf(stopped: readonly string[], selection: PodSelection): PodSelection {
   const pods = selection.pods.filter(({ name }) => stopped.includes(name));
   const [scope, selected] = [pods.map(({ name }) => name), new Set(pods.map(({ uid }) => uid))];
   return { ...selection, pods, scope, selected, progress: new Map(), isRepair: true };
 }
 
-function warningsOf(selection: Selection): readonly string[] {
+function warningsOf(selection: PodSelection): readonly string[] {
   const { isRepair, scope, acceptedLosses = [] } = selection;
   const outside = selectedNonMembers(selection);
   return [
@@ -70,6 +70,6 @@ function warningsOf(selection: Selection): readonly string[] {
   ].filter((warning) => warning !== false);
 }
 
-function selectedNonMembers({ pods, nonMembers = [] }: Selection): readonly string[] {
+function selectedNonMembers({ pods, nonMembers = [] }: PodSelection): readonly string[] {
   return nonMembers.filter((pod) => pods.some(({ name }) => name === pod));
 }

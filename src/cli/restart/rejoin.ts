@@ -7,7 +7,7 @@ import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { describeMissingSeed } from '../../membership/assess/seeds.ts';
 import { oldDataGuide } from '../../membership/assess/storage.ts';
 import { runningPod } from '../../membership/plan/disruption/budget/guard-context.ts';
-import type { Selection } from './selection.ts';
+import type { PodSelection } from './selection.ts';
 
 export interface LostMember {
   readonly pod: string;
@@ -22,7 +22,7 @@ const advised: ReadonlySet<Absentee['why']> = new Set(['Joining', 'OldData', 'Cr
 /** The first pod that was restarted, and that the committed configuration does not list. */
 export function lostMember(
   cluster: ClusterAssessment,
-  { scope, selected, nonMembers = [] }: Selection,
+  { scope, selected, nonMembers = [] }: PodSelection,
 ): LostMember | undefined {
   const { context, assessments, absentees } = cluster;
   const { state, facts, traits, settings } = context;

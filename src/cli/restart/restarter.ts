@@ -8,7 +8,7 @@ import { labelIn } from '../../membership/model/identity.ts';
 import { planRestart } from '../../membership/plan/disruption/restart/restart.ts';
 import type { DeletePod, RestartPlan } from '../../membership/plan/disruption/restart/restart.ts';
 import { inTermsOfFlags } from '../io/arguments.ts';
-import { CommandError, Refusal } from '../io/outcome.ts';
+import { CommandError, RefusedError } from '../io/outcome.ts';
 import type { Session } from '../kube/session.ts';
 import { whyAwaited } from '../operation/awaited-pod.ts';
 import { deleteGuarded } from '../operation/guarded-deletion.ts';
@@ -18,14 +18,14 @@ import { maxAge, maxTransfers, pollInterval, usualWait } from '../operation/pace
 import { refusalFor } from './prepare.ts';
 import { lostMember } from './rejoin.ts';
 import type { LostMember } from './rejoin.ts';
-import type { Selection } from './selection.ts';
-import type { Poll, Store } from '../operation/store.ts';
+import type { PodSelection } from './selection.ts';
+import type { Poll, StoreConnection } from '../operation/store.ts';
 
 export interface RestarterOptions {
   readonly session: Pick<Session, 'api' | 'clock' | 'namespace'>;
-  readonly store: Pick<Store, 'poll' | 'withData' | 'isUnchanged' | 'transfer'>;
+  readonly store: Pick<StoreConnection, 'poll' | 'withData' | 'isUnchanged' | 'transfer'>;
   readonly leases: readonly Pick<OperationLease, 'set' | 'acquire' | 'renew' | 'release'>[];
-  readonly selection: Selection;
+  readonly selection: PodSelection;
   /** Milliseconds to wait after the last eviction. */
   readonly timeout: number;
   readonly interrupted: AbortSignal;
@@ -64,7 +64,7 @@ export class Restarter {
       : 'Run the same command again to continue it.';
   }
 
-  /** Returns once every pod is back. Throws `Refusal` if it must not continue. */
+  /** Returns once every pod is back. Throws `RefusedError` if it must not continue. */
   async run(): Promise<void> {
     const { leases, selection, interrupted } = this.#options;
     let isFinished = false;
@@ -102,7 +102,7 @@ export class Restarter {
         continue;
       }
       const wait = inTermsOfFlags(outcome.wait);
-      if (this.#waited >= timeout) throw new Refusal(text`Timed out. ${wait}`);
+      if (this.#waited >= timeout) throw new RefusedError(text`Timed out. ${wait}`);
       if (!shown.has(render(wait))) log(text`Waiting: ${wait}`);
       shown.add(render(wait));
     }
@@ -174,7 +174,7 @@ export class Restarter {
     const { store, log } = this.#options;
     const { pod } = action.leader;
     if (++this.#transfers > maxTransfers)
-      throw new Refusal(`Pod ${pod} is still the leader after ${maxTransfers} attempts to transfer leadership.`);
+      throw new RefusedError(`Pod ${pod} is still the leader after ${maxTransfers} attempts to transfer leadership.`);
     const { kind, message } = await store.transfer(poll, action);
     if (kind !== 'done')
       return { wait: text`Pod ${pod} did not transfer leadership: ${evidence(`pod ${pod}`, message)}` };

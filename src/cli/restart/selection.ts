@@ -5,12 +5,12 @@ import { CommandError } from '../io/outcome.ts';
 import type { Pod, Snapshot } from '../kube/snapshot.ts';
 import type { Progress } from '../operation/lease.ts';
 
-export interface SelectionFlags {
+export interface PodSelectionFlags {
   readonly outdated?: true;
   readonly pod?: string;
 }
 
-export interface Selection extends Pick<
+export interface PodSelection extends Pick<
   Restart,
   'scope' | 'selected' | 'nonVoters' | 'nonMembers' | 'isRepair' | 'acceptedLosses'
 > {
@@ -29,10 +29,10 @@ const continuableFor = 3_600_000;
 export function selectPods(
   { sets, pods }: Snapshot,
   named: readonly string[],
-  { outdated, pod: only }: SelectionFlags,
+  { outdated, pod: only }: PodSelectionFlags,
   unfinished: ReadonlyMap<string, Progress | undefined>,
   now: number,
-): Selection & { readonly notes: readonly string[] } {
+): PodSelection & { readonly notes: readonly string[] } {
   const targets = named.flatMap((name) => sets.get(name) ?? []);
   const scope = targets.flatMap(desiredPodsOf).filter((name) => only === undefined || name === only);
   if (only !== undefined && scope.length === 0)

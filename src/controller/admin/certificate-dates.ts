@@ -50,7 +50,7 @@ export function dependenciesOf(
  * A certificate counts as overdue only if it was still in use by then. Undefined for one that has expired without being
  * seen that late, because it was probably renewed.
  */
-export function statusOf(dependency: Dependency, now: number, pod?: string): CertificateStatus | undefined {
+export function certificateStatusOf(dependency: Dependency, now: number, pod?: string): CertificateStatus | undefined {
   const { role, subject, notAfter, seenAt } = dependency;
   const isOverdue = seenAt >= overdueAt(dependency);
   const isOver = now >= endOf(dependency);

@@ -7,7 +7,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Handshake } from '../../ports/http.ts';
 import type { ReportedCertificate } from '../../stores/common/driver.ts';
 import { failed } from '../../stores/common/errors.ts';
-import { dependenciesOf, mostUrgent, overdueAt, statusOf } from './certificate-dates.ts';
+import { dependenciesOf, mostUrgent, overdueAt, certificateStatusOf } from './certificate-dates.ts';
 import type { Dependency } from './certificate-dates.ts';
 import type { Credentials } from './credentials.ts';
 
@@ -186,7 +186,7 @@ export class CertificateWatch {
 
   #statusOf(dependencies: readonly Dependency[], pod?: string): readonly CertificateStatus[] {
     const now = this.#clock.now().wall;
-    return dependencies.flatMap((each) => statusOf(each, now, pod) ?? []);
+    return dependencies.flatMap((each) => certificateStatusOf(each, now, pod) ?? []);
   }
 
   #stateOf({ name, uid }: WatchedPod): PodState {

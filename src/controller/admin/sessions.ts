@@ -1,12 +1,12 @@
 import type { Clock } from '../../ports/clock.ts';
-import type { Session } from '../../stores/common/driver.ts';
+import type { LoginSession } from '../../stores/common/driver.ts';
 
 /** Milliseconds until a token is replaced. etcd's expire after 5 minutes: simple tokens if unused, JWTs regardless. */
 const renewAfter = 240_000;
 /** Milliseconds until a failed renewal is retried. Each attempt can cost the store a bcrypt hash. */
 const retryAfter = 5000;
 
-export interface User {
+export interface StoreUser {
   readonly username: string;
   readonly password: string;
 }
@@ -14,24 +14,24 @@ export interface User {
 /** The sessions of one user with the pods of one RaftCluster. */
 export class Sessions {
   readonly #clock: Clock;
-  readonly #user: User;
+  readonly #user: StoreUser;
   /** By pod name. A recreated pod gets a new session. */
-  readonly #byPod = new Map<string, { readonly uid: string; readonly session: Session }>();
+  readonly #byPod = new Map<string, { readonly uid: string; readonly session: LoginSession }>();
   /** The last token that any pod issued. */
   #latest: string | undefined;
   /** Tokens issued up to this time must be renewed. Monotonic milliseconds. */
   #renewUntil = Number.NEGATIVE_INFINITY;
 
-  constructor(clock: Clock, user: User) {
+  constructor(clock: Clock, user: StoreUser) {
     this.#clock = clock;
     this.#user = user;
   }
 
-  isOf({ username, password }: User): boolean {
+  isOf({ username, password }: StoreUser): boolean {
     return this.#user.username === username && this.#user.password === password;
   }
 
-  of({ name, uid }: { readonly name: string; readonly uid: string }): Session {
+  of({ name, uid }: { readonly name: string; readonly uid: string }): LoginSession {
     const known = this.#byPod.get(name);
     if (known?.uid === uid) return known.session;
     const session = this.#begin();
@@ -39,7 +39,7 @@ export class Sessions {
     return session;
   }
 
-  #begin(): Session {
+  #begin(): LoginSession {
     const now = (): number => this.#clock.now().monotonic;
     let token: string | undefined;
     let refused: string | undefined;

@@ -3,19 +3,19 @@ import { setsOfInterest } from '../../membership/assess/absences.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
-type Store<T extends CachedCluster | CachedPod | CachedSet> = Pick<ObjectStore<T>, 'get' | 'list' | 'size'>;
+type ReadOnlyCache<T extends CachedCluster | CachedPod | CachedSet> = Pick<ObjectStore<T>, 'get' | 'list' | 'size'>;
 
 /** The watched RaftClusters, StatefulSets and pods, with their indexes. */
 export class Caches {
-  readonly #clusters: Store<CachedCluster>;
-  readonly #sets: Store<CachedSet>;
-  readonly #pods: Store<CachedPod>;
+  readonly #clusters: ReadOnlyCache<CachedCluster>;
+  readonly #sets: ReadOnlyCache<CachedSet>;
+  readonly #pods: ReadOnlyCache<CachedPod>;
   /** Names of pods by the UID of the StatefulSet that controls them. */
   readonly #podsByOwner = new NameIndex();
   /** Names of RaftClusters by `namespace/name` of the StatefulSets that they depend on. */
   readonly #clustersBySet = new NameIndex();
 
-  constructor(clusters: Store<CachedCluster>, sets: Store<CachedSet>, pods: Store<CachedPod>) {
+  constructor(clusters: ReadOnlyCache<CachedCluster>, sets: ReadOnlyCache<CachedSet>, pods: ReadOnlyCache<CachedPod>) {
     this.#clusters = clusters;
     this.#sets = sets;
     this.#pods = pods;
@@ -60,7 +60,7 @@ export class Caches {
   /** Must be called for every RaftCluster event. */
   indexCluster(event: StoreEvent<CachedCluster>): void {
     const { name } = event.object;
-    const { before, after } = changeOf(event);
+    const { before, after } = beforeAndAfter(event);
     // The status affects the index only through the StatefulSets of decommissioned members.
     if (after && after.spec === before?.spec && ('invalid' in after.spec || after.spec.decommission.length === 0))
       return;
@@ -71,7 +71,7 @@ export class Caches {
   /** Must be called for every pod event. */
   indexPod(event: StoreEvent<CachedPod>): void {
     const { name } = event.object;
-    const { before, after } = changeOf(event);
+    const { before, after } = beforeAndAfter(event);
     if (before?.ownerUid) this.#podsByOwner.remove(before.ownerUid, name);
     if (after?.ownerUid) this.#podsByOwner.add(after.ownerUid, name);
   }
@@ -88,7 +88,10 @@ function setKeysOf(cluster: CachedCluster): readonly string[] {
 }
 
 /** The object before and after an event. */
-export function changeOf<T>(event: StoreEvent<T>): { readonly before: T | undefined; readonly after: T | undefined } {
+export function beforeAndAfter<T>(event: StoreEvent<T>): {
+  readonly before: T | undefined;
+  readonly after: T | undefined;
+} {
   switch (event.type) {
     case 'added':
       return { before: undefined, after: event.object };

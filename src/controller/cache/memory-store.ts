@@ -7,7 +7,7 @@ import type { RemovalAttempt } from '../../membership/state/removal-progress.ts'
 import { fenceWindow } from '../../membership/state/verify-removal.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { parseTime } from '../../ports/wall-time.ts';
-import { changeOf } from './caches.ts';
+import { beforeAndAfter } from './caches.ts';
 import type { CachedCluster, CachedPod, CachedSet } from './projections.ts';
 
 type RequestOutcome =
@@ -104,7 +104,7 @@ export class MemoryStore {
 
   onSet(event: StoreEvent<CachedSet>): void {
     const { namespace, name } = event.object;
-    const { before, after } = changeOf(event);
+    const { before, after } = beforeAndAfter(event);
     this.#endAbsenceTimers(namespace, (absenceTimers) => afterSetEvent(absenceTimers, name, before, after));
   }
 

@@ -12,7 +12,7 @@ import { containerReaders } from '../../stores/drivers.ts';
  */
 export function startupIn(podSpec: k8s.PodSpec | undefined): Startup | undefined {
   return listIn(field(podSpec, 'containers'))
-    .flatMap((container) => containerReaders.map(({ startupOf }) => startupOf(specOf(container))))
+    .flatMap((container) => containerReaders.map(({ startupOf }) => startupOf(containerSpecOf(container))))
     .find((startup) => startup !== undefined);
 }
 
@@ -21,17 +21,17 @@ const seedsVariables = Object.values<Store>(stores).flatMap(({ seedsVariable }) 
 /** The addresses through which the pods of this spec join their cluster. Empty if the spec shows none. */
 export function seedsIn(podSpec: k8s.PodSpec | undefined): readonly string[] {
   return listIn(field(podSpec, 'containers'))
-    .flatMap((container) => seedsVariables.flatMap((name) => specOf(container).env.get(name) ?? []))
+    .flatMap((container) => seedsVariables.flatMap((name) => containerSpecOf(container).env.get(name) ?? []))
     .flatMap((list) => list.split(/[\s,]+/))
     .filter((seed) => seed !== '');
 }
 
 /** Whether the container is recognised as the store's server. */
 export function isStoreContainer(container: k8s.Container): boolean {
-  return containerReaders.some(({ runsStore }) => runsStore(specOf(container)));
+  return containerReaders.some(({ runsStore }) => runsStore(containerSpecOf(container)));
 }
 
-export function specOf(container: k8s.Container): ContainerSpec {
+export function containerSpecOf(container: k8s.Container): ContainerSpec {
   const env = new Map<string, string>();
   for (const variable of listIn(field(container, 'env'))) {
     const [name, value] = [String(field(variable, 'name')), field(variable, 'value')];

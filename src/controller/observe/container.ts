@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { at, listAt, textAt } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
 import type { ContainerSpec } from '../../stores/common/container-spec.ts';
-import { specOf } from '../cache/pod-template.ts';
+import { containerSpecOf } from '../cache/pod-template.ts';
 
 /** A key of a Secret or ConfigMap in the namespace of the pod. */
 export interface KeyRef {
@@ -25,7 +25,7 @@ export class Container {
   readonly #volumes: readonly k8s.Volume[];
 
   constructor(container: k8s.Container, podSpec: k8s.PodSpec | undefined) {
-    this.spec = specOf(container);
+    this.spec = containerSpecOf(container);
     this.image = posix.basename((textAt(container, 'image') ?? '').replace(/@.*/s, '')).replace(/:.*/s, '');
     this.name = textAt(container, 'name') ?? '';
     this.#container = container;

@@ -2,7 +2,7 @@ import type { Store } from '../../api/stores.ts';
 import { field } from '../../kube/kube-object.ts';
 import type * as k8s from '../../kube/models.ts';
 import type { PodStorage } from '../../membership/model/storage.ts';
-import { listIn, specOf } from '../cache/pod-template.ts';
+import { listIn, containerSpecOf } from '../cache/pod-template.ts';
 import { mountAt, pathOutsidePvcs } from './data-location.ts';
 import type { LocateData } from './data-location.ts';
 
@@ -67,7 +67,10 @@ export async function storageOf({ pod, template, locate, withoutData, findPvc }:
 
 export function hasSetting(podSpec: k8s.PodSpec | undefined, setting: Store['withoutData']): boolean {
   const containers = listIn(field(podSpec, 'containers'));
-  return setting !== undefined && containers.some((each) => specOf(each).env.get(setting.variable) === setting.value);
+  return (
+    setting !== undefined &&
+    containers.some((each) => containerSpecOf(each).env.get(setting.variable) === setting.value)
+  );
 }
 
 /** Whether no container of the pod has ever started, so that it has written nothing. */

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { Environment } from '../../membership/assess/build-context.ts';
+import type { DecisionOptions } from '../../membership/assess/build-context.ts';
 import { decide } from '../../membership/decide.ts';
 import type { Decision } from '../../membership/decide.ts';
 import { agreesWith, expectsBudgetUpdate, isBusy } from '../../membership/expectations.ts';
@@ -24,7 +24,7 @@ interface ShortcutOptions {
   readonly caches: Caches;
   readonly observer: Pick<Observer, 'withoutPoll' | 'again' | 'isSteady'>;
   /** The other arguments of `decide`. */
-  readonly inputsOf: (cluster: CachedCluster) => [Memory, Moment, Environment];
+  readonly inputsOf: (cluster: CachedCluster) => [Memory, Moment, DecisionOptions];
   /** Keeps the memory of a decision. It must be called in the same turn of the event loop. */
   readonly remember: (cluster: CachedCluster, decided: Pick<Decision, 'memory'>) => void;
 }

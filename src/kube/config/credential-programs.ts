@@ -23,14 +23,14 @@ export interface Launcher {
   readonly timeout?: number;
 }
 
-export interface Credential {
+export interface ProgramCredential {
   readonly token: string;
   /** PEM, like `key`. */
   readonly cert?: string;
   readonly key?: string;
 }
 
-export interface IssuedCredential extends Credential {
+export interface IssuedCredential extends ProgramCredential {
   /** Wall time in milliseconds. */
   readonly expires: number;
 }

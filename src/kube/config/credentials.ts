@@ -2,7 +2,7 @@ import { getCACertificates } from 'node:tls';
 
 import type { TlsOptions } from '../../ports/http.ts';
 import { execCredential, oidcCredential } from './credential-programs.ts';
-import type { Credential, IssuedCredential, Launcher } from './credential-programs.ts';
+import type { ProgramCredential, IssuedCredential, Launcher } from './credential-programs.ts';
 import { KubeconfigError, readField } from './files.ts';
 import type { Cluster, User } from './files.ts';
 import type { Selected } from './select.ts';
@@ -15,7 +15,7 @@ export interface Authorization {
 }
 
 /** The credentials of one user. Files are read on every call, and a program's result is kept until it expires. */
-export class Credentials {
+export class KubeCredentials {
   readonly #selected: Selected;
   readonly #server: URL;
   readonly #launcher: Launcher;
@@ -47,7 +47,7 @@ export class Credentials {
     };
   }
 
-  async #credential(ca: string): Promise<Credential> {
+  async #credential(ca: string): Promise<ProgramCredential> {
     const { cluster, user } = this.#selected;
     const provider = user['auth-provider'];
     const tokenFile = user.tokenFile || (provider?.name === 'tokenFile' ? provider.config['tokenFile'] : '');

@@ -3,7 +3,7 @@ import { claimKey, clusterState, staleClaimsIn } from '../views/cluster-state.ts
 import { nameOf, podOrdinalOf } from '../model/identity.ts';
 import { buildRaftState } from '../views/raft-state.ts';
 import type { RaftState } from '../views/raft-state.ts';
-import type { Failure, Memory } from '../state/memory.ts';
+import type { FailedRemovals, Memory } from '../state/memory.ts';
 import { isDesired } from '../model/observation.ts';
 import type { Moment, Observation, StoreTraits } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
@@ -26,7 +26,7 @@ import { copyHistoryIn } from '../state/copy-history.ts';
 import { replicaProblemsIn } from '../state/replica-problems.ts';
 
 /** What a decision needs besides the observation and the memory. */
-export interface Environment {
+export interface DecisionOptions {
   readonly traits: StoreTraits;
   /** The identity of this process, as written in removal records. */
   readonly holder: string;
@@ -38,7 +38,7 @@ export function buildContext(
   settings: Settings,
   before: Memory,
   now: Moment,
-  { traits }: Environment,
+  { traits }: DecisionOptions,
 ): Context {
   const raft = buildRaftState(facts, settings, now.monotonic);
   const staleClaims = rememberClaims(raft, before);
@@ -117,7 +117,7 @@ function rememberFailures(
   { facts, settings, raft: { configuration }, now }: Pick<Context, 'facts' | 'settings' | 'raft' | 'now'>,
   removalProgress: RemovalProgress,
   before: Memory,
-): ReadonlyMap<string, Failure> {
+): ReadonlyMap<string, FailedRemovals> {
   const failures = new Map(before.failures);
   if (removalProgress.kind === 'notRemoved') {
     const { member, startedAt } = removalProgress.record;

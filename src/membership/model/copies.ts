@@ -74,7 +74,7 @@ function resultFor(
 }
 
 /** Why the comparison has to be repeated. A group that is merely busy is no failure. Follows a colon. */
-export function failureOf(comparison: CopyComparison): string | undefined {
+export function comparisonFailureOf(comparison: CopyComparison): string | undefined {
   if (comparison.kind === 'unknown') return comparison.cause;
   const open = comparison.uncompared?.find(({ why }) => why === 'unconfirmed');
   return open && `a copy of ${open.group} is catching up, or could not be read again`;

@@ -11,13 +11,13 @@ import { planRemoveLearner } from './actions/remove-learner.ts';
 import { isVoter, runningPod } from './disruption/budget/guard-context.ts';
 import { planStepDown } from './step-down.ts';
 import { blocked, lastMember, lastPodOf, nextPodOf } from './step/context.ts';
-import type { Outcome, ScalingContext } from './step/context.ts';
+import type { ScalingOutcome, ScalingContext } from './step/context.ts';
 
 /**
  * With `spec.scaling.addMembers`, what a pod needs next in order to become a voter. `recreate` means that the last pod
  * has lost its member, so it is deleted and created again. Undefined if no pod needs anything before the next step.
  */
-export function planLearners(scaling: ScalingContext): Outcome | 'recreate' | undefined {
+export function planLearners(scaling: ScalingContext): ScalingOutcome | 'recreate' | undefined {
   const { context, set, assessments, desired } = scaling;
   const { settings, facts, traits, state, raft } = context;
   const { learnerLeader: leader } = state;

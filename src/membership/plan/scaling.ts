@@ -19,7 +19,7 @@ import type { Limit } from './step-down.ts';
 import { allLive, leaderVerified, noPendingRemoval } from './step/checks.ts';
 import { contestOf } from './step/contested.ts';
 import { lastPodOf, nextPodOf, podsNotLive } from './step/context.ts';
-import type { Outcome, ScalingContext, StepChecks } from './step/context.ts';
+import type { ScalingOutcome, ScalingContext, StepChecks } from './step/context.ts';
 import { continueRecord, withReaddedMember } from './step/record.ts';
 
 /** How the StatefulSet gets to `spec.replicas`. */
@@ -84,7 +84,7 @@ function progressOf(scaling: ScalingContext, limit: Limit | undefined): Progress
 }
 
 function reported(
-  outcome: Outcome,
+  outcome: ScalingOutcome,
   reason: 'ScalingUp' | 'ScalingDown',
   { set, desired }: ScalingContext,
   note?: Explanation,

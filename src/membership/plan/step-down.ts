@@ -10,7 +10,7 @@ import { planRemoveLiveMember } from './actions/remove-live-member.ts';
 import { planScaleDown } from './actions/scale-down.ts';
 import { leadershipMovable, planTransferLeadership } from './actions/transfer-leadership.ts';
 import { blocked, lastMember } from './step/context.ts';
-import type { MemberStep, Outcome, ScalingContext, StepChecks } from './step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext, StepChecks } from './step/context.ts';
 import { wasReadded } from './step/record.ts';
 
 /** When a member is removed before its pod. If one of these fails, the pod is deleted first instead. */
@@ -27,7 +27,7 @@ export const memberFirstChecks = [
  * The next action of a step down. Removing a member before its pod costs no fault tolerance on the way, and is the only way
  * from two voters to one.
  */
-export function planStepDown(scaling: ScalingContext): Outcome {
+export function planStepDown(scaling: ScalingContext): ScalingOutcome {
   const to = scaling.set.replicas - 1;
   const member = lastMember(scaling);
   if (!member) return planScaleDown({ to }, scaling);

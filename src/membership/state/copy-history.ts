@@ -5,7 +5,7 @@
 import { clipped, limits } from '../../api/limits.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
 import { messagesMissing } from '../../api/replica-problems.ts';
-import { differencesAfter, failureOf } from '../model/copies.ts';
+import { differencesAfter, comparisonFailureOf } from '../model/copies.ts';
 import type { CopyDifference, CopyFacts, CopyHistory } from '../model/copies.ts';
 import type { Reading } from '../model/evidence.ts';
 import type { Context } from './context.ts';
@@ -72,7 +72,7 @@ export function copyHistoryIn(inputs: Inputs, memory: Memory): CopyHistory | und
 export const neverCompared: CopyHistory = { processes: new Set(), at: -Infinity, differences: [] };
 
 function afterAttempt({ processes, comparison }: CopyFacts, before: CopyHistory, at: number) {
-  const cause = failureOf(comparison);
+  const cause = comparisonFailureOf(comparison);
   if (cause === undefined) return { processes, at };
   const count = (before.failures?.count ?? 0) + 1;
   const isLasting = before.failures?.isLasting === true || count >= lastingFailures;

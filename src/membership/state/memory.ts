@@ -24,7 +24,7 @@ export interface Memory {
   /** Since when each node has claimed leadership in a term below the highest, by `claimKey`. */
   readonly staleClaims: ReadonlyMap<string, number>;
   /** By member id. */
-  readonly failures: ReadonlyMap<string, Failure>;
+  readonly failures: ReadonlyMap<string, FailedRemovals>;
   readonly attempt: RemovalAttempt | undefined;
   /** For each removal without a response, by `startedAt`: since when its receiver has been responding or gone, or Infinity. */
   readonly receivers?: ReadonlyMap<string, number> | undefined;
@@ -125,7 +125,7 @@ export function afterFailover(memory: Memory): Memory {
 }
 
 /** A member's removals that were verified as failed, since its last successful one. */
-export interface Failure {
+export interface FailedRemovals {
   readonly count: number;
   readonly firstAt: number;
   /** The member is not removed before this time. */
@@ -138,7 +138,7 @@ const shortestBackoff = 20_000;
 const longestBackoff = 300_000;
 
 /** Counts one more failed removal. The backoff grows exponentially to five minutes. */
-export function addFailure(before: Failure | undefined, startedAt: string, now: number): Failure {
+export function addFailure(before: FailedRemovals | undefined, startedAt: string, now: number): FailedRemovals {
   if (before?.startedAt === startedAt) return before;
   const count = (before?.count ?? 0) + 1;
   const backoff = Math.min(shortestBackoff * 2 ** (count - 1), longestBackoff);

@@ -10,7 +10,7 @@ export const longestSilence = 10_000;
 const reportAge = 2500;
 
 /** A leader's latest record of a member, and how long that leader has been reporting. */
-export interface Report {
+export interface LeaderReport {
   /** The pod that reported. Another pod has other records. */
   readonly podUid: string;
   /** Pod, member and term. The node may have restarted between two, so only reports of one leadership show silence. */
@@ -26,7 +26,12 @@ export interface Report {
   readonly unchangedSince: number;
 }
 
-export function reportOn(id: string, leader: PodView, views: readonly PodView[], last: Report | undefined): Report {
+export function reportOn(
+  id: string,
+  leader: PodView,
+  views: readonly PodView[],
+  last: LeaderReport | undefined,
+): LeaderReport {
   const { podUid, view, queriedAt, respondedAt } = leader;
   const leadership = `${podUid}/${view.memberId}/${view.term}`;
   const record = view.records.get(id);
@@ -44,7 +49,7 @@ export function reportOn(id: string, leader: PodView, views: readonly PodView[],
   };
 }
 
-function stampsOn(id: string, views: readonly PodView[]): Report['stamps'] {
+function stampsOn(id: string, views: readonly PodView[]): LeaderReport['stamps'] {
   const stamps = new Map<string, string>();
   for (const { podUid, view } of views) {
     const stamp = stampOf(view.records.get(id));
@@ -68,7 +73,11 @@ export interface Contact {
 }
 
 /** The contact that `report` shows since `absentSince`, if any. `last` is the report before it. */
-export function contactIn(report: Report, last: Report | undefined, absentSince: number): Contact | undefined {
+export function contactIn(
+  report: LeaderReport,
+  last: LeaderReport | undefined,
+  absentSince: number,
+): Contact | undefined {
   const { record, queriedAt, respondedAt } = report;
   const previous = last?.leadership === report.leadership ? last : undefined;
   if (record === undefined) return undefined;
@@ -86,7 +95,7 @@ export function contactIn(report: Report, last: Report | undefined, absentSince:
  * Without pre-vote, a member's return causes an election. The contact still shows on any pod that had a stamp in both
  * polls: a leader that won again, or on Arc every node.
  */
-function contactAcrossElection({ stamps, respondedAt }: Report, last: Report): Contact | undefined {
+function contactAcrossElection({ stamps, respondedAt }: LeaderReport, last: LeaderReport): Contact | undefined {
   const changed = [...stamps].filter(([pod, stamp]) => stamp !== '' && stamp !== (last.stamps.get(pod) ?? stamp));
   if (changed.length === 0) return undefined;
   return { latest: respondedAt, aliveAfter: changed.some(([pod]) => pod === last.podUid) ? last.queriedAt : undefined };
@@ -97,8 +106,8 @@ type AgeRecord = Extract<MemberRecord, { silentFor: number }>;
 /** A new leader may count from the start of its leadership, and a report that is no longer updated repeats one age. */
 function contactByAge(
   { silentFor, isPresumed }: AgeRecord,
-  { queriedAt, respondedAt, firstAt }: Report,
-  previous: Report | undefined,
+  { queriedAt, respondedAt, firstAt }: LeaderReport,
+  previous: LeaderReport | undefined,
   absentSince: number,
 ): Contact | undefined {
   const latest = respondedAt - silentFor;
@@ -111,7 +120,7 @@ function contactByAge(
 }
 
 /** Whether the next report of this leadership will show as much as any number of reports in between. */
-export function isCumulative({ record }: Report, { probesMembers }: Pick<StoreTraits, 'probesMembers'>): boolean {
+export function isCumulative({ record }: LeaderReport, { probesMembers }: Pick<StoreTraits, 'probesMembers'>): boolean {
   const isStateOnly = record !== undefined && 'isConnected' in record && record.received === undefined;
   return probesMembers !== true && !isStateOnly;
 }
@@ -123,7 +132,7 @@ export type Silence =
   | { readonly kind: 'unsupported' };
 
 /** Whether this leader alone shows that the member has stopped. */
-export function silenceIn(report: Report, heartbeatInterval: number | null): Silence {
+export function silenceIn(report: LeaderReport, heartbeatInterval: number | null): Silence {
   const { record, queriedAt, respondedAt, unchangedSince } = report;
   const unchangedFor = (time: number): Silence =>
     queriedAt >= unchangedSince + time ? { kind: 'verified' } : { kind: 'notYetKnown', at: unchangedSince + time };

@@ -9,7 +9,7 @@ import type { AbsenceTimers } from './absence-timers.ts';
 import { longestGap } from './awake.ts';
 import type { Awake } from './awake.ts';
 import { contactIn, isCumulative, longestSilence, reportOn } from './signs-of-life.ts';
-import type { Contact, Report } from './signs-of-life.ts';
+import type { Contact, LeaderReport } from './signs-of-life.ts';
 import { restoredSilence, storedSilenceOf, toStoredSilence } from './stored-silence.ts';
 
 /**
@@ -32,7 +32,7 @@ export interface SilenceTimer {
   readonly outlivedIfGoneBy: number | undefined;
   /** False for a leftover. */
   readonly isMember: boolean;
-  readonly report: Report;
+  readonly report: LeaderReport;
 }
 
 /** By member ID. An absent member has none before the first report on it. */
@@ -157,7 +157,7 @@ function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: P
 function keptSilence(
   subject: Subject,
   before: SilenceTimer | undefined,
-  { report, contact }: { readonly report: Report; readonly contact: Contact | undefined },
+  { report, contact }: { readonly report: LeaderReport; readonly contact: Contact | undefined },
   inputs: Inputs,
 ): number {
   if (before && contact) return 0;
@@ -171,7 +171,7 @@ function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inpu
   return absentSince - awake.since <= longestGap && storedSilenceOf(subject, inputs) !== undefined;
 }
 
-function followsBreak(next: Report, before: SilenceTimer, poll: Poll, traits: StoreTraits): boolean {
+function followsBreak(next: LeaderReport, before: SilenceTimer, poll: Poll, traits: StoreTraits): boolean {
   const { absentSince, awake, mayBeOlder } = poll;
   if (awake && awake.since > before.report.respondedAt) return true;
   // The election that a scale-down itself causes is let pass.

@@ -4,7 +4,7 @@ import type { Facts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { shortHash } from '../model/short-hash.ts';
 import { idKey } from './absence-timers.ts';
-import type { Report } from './signs-of-life.ts';
+import type { LeaderReport } from './signs-of-life.ts';
 
 /** Silence is stored in multiples of this, which limits both the writes and what a failover loses. Milliseconds. */
 const step = 10_000;
@@ -23,7 +23,7 @@ interface Inputs {
 export function toStoredSilence(
   subject: Subject,
   observed: number,
-  { podUid, stamps }: Report,
+  { podUid, stamps }: LeaderReport,
   inputs: Inputs,
 ): StoredSilence | undefined {
   const steps = Math.min(Math.floor(observed / step), Math.ceil(inputs.settings.delay / step));
@@ -49,7 +49,7 @@ export function storedSilenceOf(subject: Subject, inputs: Inputs): StoredSilence
 }
 
 /** The milliseconds of stored silence that `report` does not contradict. */
-export function restoredSilence(subject: Subject, { stamps, record }: Report, inputs: Inputs): number {
+export function restoredSilence(subject: Subject, { stamps, record }: LeaderReport, inputs: Inputs): number {
   const stored = storedSilenceOf(subject, inputs);
   if (!stored) return 0;
   const stamp = stamps.get(stored.reporterUid);

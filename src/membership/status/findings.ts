@@ -8,7 +8,7 @@ import { findings as schema } from '../../api/status-findings.ts';
 import type { StoredFinding } from '../../api/status-findings.ts';
 
 /** The field `findings`, which is absent for a healthy store. */
-export function storedFindings(findings: readonly Finding[]): Pick<RaftClusterStatus, 'findings'> {
+export function findingsField(findings: readonly Finding[]): Pick<RaftClusterStatus, 'findings'> {
   // The schema drops the namespace and the RaftCluster. One invalid name would make the API server reject the whole status.
   const valid = findings.slice(0, limits.findings).flatMap((finding) => {
     const whole = storedFinding(finding);

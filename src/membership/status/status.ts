@@ -31,7 +31,7 @@ import { faultTolerance } from '../views/quorum.ts';
 import type { RaftState } from '../views/raft-state.ts';
 import { selfReportOf } from '../views/self-report.ts';
 import { renderConditions } from './conditions.ts';
-import { storedFindings } from './findings.ts';
+import { findingsField } from './findings.ts';
 import { renderSetRows } from './set-rows.ts';
 
 /** The whole new status, without the record of an action that is yet to begin. */
@@ -72,7 +72,7 @@ export function renderStatus(
     ...(!hasStayingQuorum(context) && coldStartAfter(context)),
     ...(waits.length > 0 && { waits }),
     ...recordsAfter(context),
-    ...storedFindings(diagnosis.findings.map((finding) => withLook(finding, { ...assessed, context }))),
+    ...findingsField(diagnosis.findings.map((finding) => withLook(finding, { ...assessed, context }))),
     conditions: renderConditions(diagnosis, context),
   };
 }

@@ -11,7 +11,7 @@ import type { GuardReport } from '../plan/disruption/guard-state.ts';
 import type { Context } from '../state/context.ts';
 import { coldStartAfter } from '../views/cold-start.ts';
 import { withCondition } from './conditions.ts';
-import { storedFindings } from './findings.ts';
+import { findingsField } from './findings.ts';
 import { handled, withoutLiveCounts } from './status.ts';
 
 /**
@@ -46,7 +46,7 @@ export function invalidSpecStatus(invalid: string, context: Pick<Context, 'facts
   ] as const;
   return {
     ...withoutLiveCounts(status),
-    ...storedFindings([invalidSpecFinding(finding.message)]),
+    ...findingsField([invalidSpecFinding(finding.message)]),
     observedGeneration: generation,
     ...handled(facts.cluster),
     ...(status.disruptionGuard && own && { disruptionGuard: { ...status.disruptionGuard, ...enforcedBy(own) } }),
@@ -106,7 +106,7 @@ export function suspendedStatus(
     ...(guard.status && { disruptionGuard: guard.status }),
     ...(deletionGuard && { deletionGuard }),
     ...coldStartAfter(context),
-    ...storedFindings(findings),
+    ...findingsField(findings),
     ...(rows && { statefulSets: rows.map((row) => withRetention(row, knownSet({ set: row.name }, facts))) }),
   };
 }

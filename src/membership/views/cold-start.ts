@@ -11,7 +11,7 @@ import type { Settings } from '../model/settings.ts';
 import { downSince, lastQuorumReason } from '../model/stored-conditions.ts';
 import { isOverdue } from '../model/wait.ts';
 import { leaderlessVoters } from './leaderless-voters.ts';
-import type { Diagnosis } from './no-leader.ts';
+import type { NoLeaderProblem } from './no-leader.ts';
 import { describeNotRunning, desiredPods, failureOf, isSilent, whyNotRunning } from './not-running.ts';
 import type { PodEvidence } from './not-running.ts';
 import { quorumOf } from './quorum.ts';
@@ -29,7 +29,7 @@ interface Seen extends PodEvidence {
 }
 
 /** Replaces the diagnosis of a store in a cold start that lacks a quorum only because its pods have not started yet. */
-export function unlessStarting(found: Diagnosis, seen: Seen): Diagnosis {
+export function unlessStarting(found: NoLeaderProblem, seen: Seen): NoLeaderProblem {
   const isLoss = found.reason === 'QuorumLost';
   if ((!isLoss && found.reason !== 'AdminUnreachable') || !isColdStart(seen)) return found;
   if (seen.facts.cluster.status.coldStart === false) return found;

@@ -15,7 +15,7 @@ import { describeNotRunning, stuckPods } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { emptyMajority, presumedVoters } from './presumed-voters.ts';
-import { asSentence, listed, quotation, withFact } from './quotation.ts';
+import { asSentence, commaSeparated, quotation, withFact } from './quotation.ts';
 import type { RaftState } from './raft-state.ts';
 import { tooFewPods } from './too-few-pods.ts';
 
@@ -31,13 +31,13 @@ export function problem(reason: Reason, message: Explanation): Problem {
   return { reason, message };
 }
 
-export type Diagnosis = Problem & { readonly quorumHealthy: 'False' | 'Unknown' };
+export type NoLeaderProblem = Problem & { readonly quorumHealthy: 'False' | 'Unknown' };
 
 /**
  * Diagnoses a cluster in which no node claims leadership. The loss is verified only if so many voters are deleted, not
  * running, sealed or without a leader that no quorum can exist elsewhere.
  */
-export function leaderless(facts: Facts, settings: Settings, raft: RaftState): Diagnosis {
+export function leaderless(facts: Facts, settings: Settings, raft: RaftState): NoLeaderProblem {
   const present = leaderlessVoters(facts, settings, raft);
   const { voters, quorum, absentVoters, notRunning, silent, sealed, removed, empty, withoutLeader, isShown } = present;
   const unknown = { ...whyUnknown(facts, settings, raft), quorumHealthy: 'Unknown' } as const;
@@ -115,7 +115,7 @@ function describeGroups(groups: Readonly<Record<string, readonly string[]>>): st
 }
 
 /** The verdict without known voters, as for a new RaftCluster or in the plugin. */
-function presumedProblem(reason: Reason, evidence: PodEvidence): Diagnosis | undefined {
+function presumedProblem(reason: Reason, evidence: PodEvidence): NoLeaderProblem | undefined {
   if (reason === 'AdminUnreachable') return presumedLoss(evidence);
   const majority = emptyMajority(evidence);
   if (!majority) return undefined;
@@ -125,7 +125,7 @@ function presumedProblem(reason: Reason, evidence: PodEvidence): Diagnosis | und
   return { ...problem('QuorumLost', message), quorumHealthy: 'False' };
 }
 
-function presumedLoss(evidence: PodEvidence): Diagnosis | undefined {
+function presumedLoss(evidence: PodEvidence): NoLeaderProblem | undefined {
   const { count, notRunning, uncreated, sealed, lacksQuorum } = presumedVoters(evidence);
   if (!lacksQuorum) return undefined;
   const left = count - notRunning.length - uncreated.length - sealed.length;
@@ -143,7 +143,10 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
   if (stranger && raft.views.length === 0) {
     const names = raft.misnamed.map(({ pod, view }) => text`pod ${pod} reports the ID ${quotation(pod, view.name)}`);
     const mismatch = symptom({ kind: 'NameMismatch', pod: stranger.pod, name: stranger.view.name });
-    return problem('IdentityMismatch', text`No pod matches spec.members[].memberId: ${listed(names)}. ${mismatch}`);
+    return problem(
+      'IdentityMismatch',
+      text`No pod matches spec.members[].memberId: ${commaSeparated(names)}. ${mismatch}`,
+    );
   }
   const unmanaged = unmanagedLeader(facts, settings, raft);
   if (unmanaged !== undefined) {

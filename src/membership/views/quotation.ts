@@ -20,6 +20,6 @@ export function withFact(words: Explanation, fact: DriverFact | undefined): Expl
 }
 
 /** The items with commas between them. */
-export function listed(items: readonly Explanation[]): Explanation {
+export function commaSeparated(items: readonly Explanation[]): Explanation {
   return items.reduce((list, item) => text`${list}, ${item}`);
 }

@@ -1,6 +1,6 @@
 import type { Member, MemberRecord, RaftRole, ReadResult, Suffrage, View } from '../../membership/model/evidence.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import { checkMembers, parseLastContact } from '../common/decode.ts';
+import { validateMembers, parseLastContact } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { describeError, excerpt, failed, InvalidResponse } from '../common/errors.ts';
 import { clusterPath, decodeCluster, describeResponse, lacksRoute, toRequest } from './client.ts';
@@ -161,7 +161,7 @@ function readConfiguration(text: string): readonly Member[] {
     members.push(toMember(match));
     at = serverPattern.lastIndex;
   } while (text[at] !== ']' || at < text.length - 1);
-  checkMembers(members, configurationField);
+  validateMembers(members, configurationField);
   return members;
 }
 

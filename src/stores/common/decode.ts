@@ -85,7 +85,7 @@ export const directorySchema = printableText.startsWith('/').optional().catch(un
  * Throws `InvalidResponse` for a configuration that hashicorp/raft never accepts (`checkConfiguration`). Such a `field`
  * was misparsed, or did not come from the store.
  */
-export function checkMembers(members: readonly Member[], field: string): void {
+export function validateMembers(members: readonly Member[], field: string): void {
   const fail = (problem: string): never => {
     throw new InvalidResponse(`${field} ${problem}`);
   };

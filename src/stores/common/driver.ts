@@ -134,7 +134,7 @@ export interface AdminNode {
   /** Called by a read with the certificates that the store reports for its other ports. */
   readonly onCertificates?: (certificates: readonly ReportedCertificate[]) => void;
   /** For a store that authenticates with a username and password. Takes precedence over `token`. */
-  readonly session?: Session;
+  readonly session?: LoginSession;
   /** For a store that takes changes on a messaging port. */
   readonly messaging?: MessagingEndpoint;
   /** Set by a driver while it collects large responses. */
@@ -193,7 +193,7 @@ export interface ReportedCertificate {
 export type LoginResult = { readonly kind: 'loggedIn'; readonly token: string; readonly ttl: number } | Failure;
 
 /** A username and password, and the token that one node issued for them (etcd). */
-export interface Session {
+export interface LoginSession {
   readonly username: string;
   readonly password: string;
   /** The latest token, which may have expired. Undefined if there is none or none is needed. */

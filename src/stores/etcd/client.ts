@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { DriverFact } from '../../membership/model/driver-fact.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
 import { atMost, decodeResponse, printableText, uint64 } from '../common/decode.ts';
-import type { AdminNode, Session } from '../common/driver.ts';
+import type { AdminNode, LoginSession } from '../common/driver.ts';
 import { describeStatus, StatusError } from '../common/errors.ts';
 import { requestTo } from '../common/request.ts';
 
@@ -36,7 +36,7 @@ const expiredTokenErrors: ReadonlySet<string> = new Set([
  * Gets a token from this member, which needs a quorum. Without one it keeps the old token, which stays valid while in
  * use. Throws `StatusError` or `HttpError` if there is no old token or the password is wrong.
  */
-async function authenticate(node: AdminNode, session: Session): Promise<void> {
+async function authenticate(node: AdminNode, session: LoginSession): Promise<void> {
   const { http, timeout } = node;
   const body = { name: session.username, password: session.password };
   // Hashing the password can take seconds. With an old token to fall back on, a shorter wait keeps the poll fast.

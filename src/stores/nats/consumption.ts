@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { longList } from '../common/decode.ts';
 import type { Consumer, Copy } from './copy-reads.ts';
 import { maxListed } from './monitor.ts';
-import type { Report } from './report.ts';
+import type { ServerReport } from './report.ts';
 
 export function isConsumable({ stream }: Copy): boolean {
   return stream.config['retention'] !== 'limits';
@@ -20,7 +20,7 @@ const originsSchema = z.object({
 });
 
 /** The names of the streams that others mirror or source, in any account. */
-export function originsIn(reports: readonly Report[]): ReadonlySet<string> {
+export function originsIn(reports: readonly ServerReport[]): ReadonlySet<string> {
   const streams = reports.flatMap(({ holdings }) => holdings.account_details.flatMap((each) => each.stream_detail));
   const origins = streams.flatMap(({ config }) => {
     const { mirror, sources = [] } = originsSchema.safeParse(config).data ?? {};

@@ -4,9 +4,9 @@ import { consumedUpTo, isConsumable, isDrained, originsIn } from './consumption.
 import { copiesByStream, readAgain } from './copy-reads.ts';
 import type { Copy } from './copy-reads.ts';
 import { areEqual, isCatchingUp, isConfirmed, lacksMoreThan, seemsToLack } from './copy-rules.ts';
-import type { Retention } from './copy-rules.ts';
+import type { StreamRetention } from './copy-rules.ts';
 import { groupName } from './names.ts';
-import type { Report } from './report.ts';
+import type { ServerReport } from './report.ts';
 
 /** Milliseconds before each further read. The first rules out traffic, and the last outlasts a late expiry timer. */
 const pauses = [100, 400, 1500];
@@ -20,7 +20,7 @@ interface Suspicion {
 interface Comparison {
   readonly first: Copy;
   readonly copies: readonly Copy[];
-  readonly retention: Retention;
+  readonly retention: StreamRetention;
   /** Those that every read has borne out. */
   suspicions: readonly Suspicion[];
   /** A suspicion ended with a read that failed. */
@@ -33,7 +33,7 @@ interface Comparison {
  * one, and only those that seem to differ cost more. Never throws.
  */
 export async function compareStreams(
-  reports: readonly Report[],
+  reports: readonly ServerReport[],
   sleep: Sleep,
 ): Promise<Pick<ComparedCopies, 'differences' | 'uncompared'>> {
   const all = copiesByStream(reports)

@@ -5,19 +5,19 @@ import { longList } from '../common/decode.ts';
 import { stateSchema } from './copy-rules.ts';
 import type { State } from './copy-rules.ts';
 import { getJson, listLimits, maxAccounts, maxListed } from './monitor.ts';
-import type { Report, Stream } from './report.ts';
+import type { ServerReport, Stream } from './report.ts';
 
 /** One server's copy of a stream, with its state in every read so far. */
 export interface Copy {
   readonly account: string;
-  readonly report: Report;
+  readonly report: ServerReport;
   readonly stream: Stream;
   readonly states: [State, ...State[]];
   /** As of the last read, if that included them. */
   consumers: readonly Consumer[];
 }
 
-export function copiesByStream(reports: readonly Report[]): readonly (readonly Copy[])[] {
+export function copiesByStream(reports: readonly ServerReport[]): readonly (readonly Copy[])[] {
   const copies = reports.flatMap((report) =>
     report.holdings.account_details.flatMap(({ id: account, stream_detail }) =>
       stream_detail
@@ -60,19 +60,19 @@ const statesSchema = z.object({
 export interface Reread {
   /** A stream that was deleted or has moved since is not among them. */
   readonly updated: ReadonlySet<Copy>;
-  readonly failed: ReadonlySet<Report>;
+  readonly failed: ReadonlySet<ServerReport>;
 }
 
 /** Reads these servers after the `pause`, and adds a state to each of their `copies`. Never throws. */
 export async function readAgain(
-  servers: ReadonlySet<Report>,
+  servers: ReadonlySet<ServerReport>,
   copies: readonly Copy[],
   withConsumers: boolean,
   pause: Promise<void>,
 ): Promise<Reread> {
   const updated = new Set<Copy>();
-  const failed = new Set<Report>();
-  const read = async (report: Report) => {
+  const failed = new Set<ServerReport>();
+  const read = async (report: ServerReport) => {
     await pause;
     const streams = await readStreams(report, withConsumers);
     for (const copy of copies.filter((each) => each.report === report)) {
@@ -87,7 +87,7 @@ export async function readAgain(
   return { updated, failed };
 }
 
-async function readStreams(report: Report, withConsumers: boolean) {
+async function readStreams(report: ServerReport, withConsumers: boolean) {
   // Only a few numbers of each response outlive this read, so it is not counted as kept.
   const { keep: _, ...node } = report.node;
   const path = `/jsz?streams=1&raft=1&limit=${maxAccounts}${withConsumers ? '&consumers=1&config=1' : ''}`;

@@ -4,7 +4,7 @@ import { dropsOnRestart, isFullyReplicated, volatileConsumersOf } from './consum
 import { immovableBecause } from './movable.ts';
 import { groupName } from './names.ts';
 import { peerIdOf } from './peer-id.ts';
-import type { Report, Stream } from './report.ts';
+import type { ServerReport, Stream } from './report.ts';
 import { footprintOf, mayBeChosen } from './room.ts';
 import { evacuateCommand, moveCommand } from './stream-commands.ts';
 import type { StreamAddress } from './stream-commands.ts';
@@ -14,7 +14,7 @@ import { canEvacuate } from './support.ts';
 interface Replica {
   readonly name: string;
   readonly address: StreamAddress;
-  readonly report: Report;
+  readonly report: ServerReport;
   readonly stream: Stream;
   /** The IDs of the servers that it shows in the stream's group. */
   readonly members: readonly string[];
@@ -24,7 +24,7 @@ interface Replica {
  * Merges the reports into one group for each stream. Consumers need none: NATS runs them only on the servers of their
  * stream, and keeps a server in the stream's group until its consumers have moved.
  */
-export function groupsOf(reports: readonly Report[]): readonly ReplicaGroup[] | UnknownPlacement {
+export function groupsOf(reports: readonly ServerReport[]): readonly ReplicaGroup[] | UnknownPlacement {
   const leaderIds = new Map<string, string>();
   const all = reports.flatMap((report) =>
     report.holdings.account_details.flatMap(({ id, stream_detail }) =>
@@ -57,7 +57,11 @@ function showsGroup(replica: Replica): boolean {
   return canEvacuate(replica.report.server) || new Set(replica.members).size >= config.num_replicas;
 }
 
-function toGroup({ name, address }: Replica, replicas: readonly Replica[], reports: readonly Report[]): ReplicaGroup {
+function toGroup(
+  { name, address }: Replica,
+  replicas: readonly Replica[],
+  reports: readonly ServerReport[],
+): ReplicaGroup {
   const streams = replicas.map(({ stream }) => stream);
   const immovable = immovableBecause(address, streams, reports);
   const isInMemory = streams.some(({ config }) => config.storage === 'memory');
@@ -106,7 +110,7 @@ function expiresOnRestart({ config }: Stream): boolean {
  * Peers are identified by ID, because a restarted server does not know the names of dead ones. `leaderIds` caches the
  * hashes of the few names that thousands of streams repeat.
  */
-function membersOf(report: Report, { cluster }: Stream, leaderIds: Map<string, string>): readonly string[] {
+function membersOf(report: ServerReport, { cluster }: Stream, leaderIds: Map<string, string>): readonly string[] {
   const peers = [...cluster.replicas, ...(cluster.desired?.replicas ?? [])].map(({ peer }) => peer);
   if (cluster.leader === undefined) return [report.meta.id, ...peers];
   const leader = leaderIds.get(cluster.leader) ?? peerIdOf(cluster.leader);

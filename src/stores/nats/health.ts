@@ -11,7 +11,7 @@ import { isHealthyWithoutLeader } from './support.ts';
 /** Milliseconds. The health check visits every stream and consumer, and a view is only useful while it is recent. */
 const timeout = 500;
 
-export interface Health {
+export interface NatsHealth {
   /** The status of `/healthz`. Undefined without a response. */
   readonly health: number | undefined;
   /** It names a stream or a consumer that has stopped because it could not write. */
@@ -22,7 +22,7 @@ export interface Health {
  * After a restart, older versions pass `/healthz` until they hear from a
  * stream's leader and learn that they are behind. That counts as 503, as it does in newer ones.
  */
-export async function readHealth(node: AdminNode, server: Server): Promise<Health> {
+export async function readHealth(node: AdminNode, server: Server): Promise<NatsHealth> {
   const quick = { ...node, timeout: Math.min(node.timeout, timeout) };
   // First, so that the health check sees what the leaders have reported.
   const hasLeaders = mayBeUnaware(server) ? await knowsLeaders(quick).catch(() => undefined) : true;

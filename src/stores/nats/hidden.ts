@@ -11,12 +11,12 @@ import { listStreams } from './listing.ts';
 import type { Listing } from './listing.ts';
 import { get, getJson, maxListed } from './monitor.ts';
 import { displayName, groupName } from './names.ts';
-import type { Report } from './report.ts';
+import type { ServerReport } from './report.ts';
 import { usesJwtAccounts } from './support.ts';
 
 interface Evidence {
-  readonly leader: Report;
-  readonly reports: readonly Report[];
+  readonly leader: ServerReport;
+  readonly reports: readonly ServerReport[];
   readonly groups: readonly ReplicaGroup[];
   /** By the account users, requested after the reports were read. */
   readonly listings: readonly Listing[];

@@ -1,7 +1,7 @@
 import type { Immovable } from '../../membership/model/user-command.ts';
 import { isObject } from '../common/json.ts';
 import { displayName } from './names.ts';
-import type { Report, Stream } from './report.ts';
+import type { ServerReport, Stream } from './report.ts';
 import { limitsRetentionCommand } from './stream-commands.ts';
 import type { StreamAddress } from './stream-commands.ts';
 
@@ -32,7 +32,7 @@ export const verifiedSettings: ReadonlyMap<string, readonly string[] | undefined
 export function immovableBecause(
   address: StreamAddress,
   replicas: readonly Stream[],
-  reports: readonly Report[],
+  reports: readonly ServerReport[],
 ): Immovable | undefined {
   // A new replica discards every message that arrives before the consumers have been placed on its server.
   if (replicas.some(({ config }) => config['retention'] === 'interest'))
@@ -58,7 +58,7 @@ type Setting = readonly [name: string, value: unknown];
  * The settings that are in use. A newer server may report a setting that is off. This runs for every replica of every
  * stream, so it builds no intermediate lists.
  */
-export function settingsOf(config: Readonly<Record<string, unknown>>): readonly Setting[] {
+export function streamSettingsOf(config: Readonly<Record<string, unknown>>): readonly Setting[] {
   const settings: Setting[] = [];
   for (const name in config) {
     const value = config[name];
@@ -78,7 +78,7 @@ function isInUse(value: unknown): boolean {
 
 function firstUnverified(replicas: readonly Stream[]): string | undefined {
   for (const { config } of replicas)
-    for (const [name, value] of settingsOf(config)) {
+    for (const [name, value] of streamSettingsOf(config)) {
       if (!verifiedSettings.has(name)) return `the setting ${displayName(name)}`;
       const allowed = verifiedSettings.get(name);
       if (!allowed) continue;

@@ -9,7 +9,7 @@ import { describeStatus, failed, StatusError } from '../common/errors.ts';
 import { bodyText } from '../common/request.ts';
 import { certificatesOf } from './certificates.ts';
 import { readHealth } from './health.ts';
-import type { Health } from './health.ts';
+import type { NatsHealth } from './health.ts';
 import { decodeMetaGroup, get, getJson, memberIdsOf, metaGroupPath, readServer } from './monitor.ts';
 import type { MetaGroup, Server } from './monitor.ts';
 import type { OfflineStreams } from './offline.ts';
@@ -31,7 +31,7 @@ const usageSchema = z.object({
     .prefault({}),
 });
 
-interface Responses extends Health {
+interface Responses extends NatsHealth {
   readonly server: Server;
   readonly usage: z.output<typeof usageSchema>;
 }

@@ -9,7 +9,7 @@ import { findHidden } from './hidden.ts';
 import { listStreams } from './listing.ts';
 import type { Listing } from './listing.ts';
 import { readReport } from './report.ts';
-import type { Report } from './report.ts';
+import type { ServerReport } from './report.ts';
 import { capacitiesOf } from './room.ts';
 
 /**
@@ -84,8 +84,8 @@ export async function compareCopies(nodes: readonly AdminNode[], sleep: Sleep): 
 /** From a second `reading` of the reporters, because a stream that was created after their first report only seems hidden. */
 async function findCreated(
   names: readonly string[],
-  reading: readonly Promise<Report>[],
-  leader: Report,
+  reading: readonly Promise<ServerReport>[],
+  leader: ServerReport,
 ): Promise<readonly ReplicaGroup[]> {
   const again = reportsIn(await Promise.allSettled(reading));
   const groups = groupsOf(again.filter((report) => follows(report, leader)));
@@ -93,7 +93,7 @@ async function findCreated(
   return 'kind' in groups ? [] : groups.filter(({ name }) => hidden.has(name));
 }
 
-function reportsIn(results: readonly PromiseSettledResult<Report>[]): readonly Report[] {
+function reportsIn(results: readonly PromiseSettledResult<ServerReport>[]): readonly ServerReport[] {
   return results.filter((result) => result.status === 'fulfilled').map(({ value }) => value);
 }
 
@@ -101,19 +101,19 @@ async function listAccounts(node: AdminNode, ready: Promise<unknown>): Promise<r
   return Promise.all((node.messaging?.accountUsers ?? []).map((user) => listStreams(node, user, ready)));
 }
 
-function leaderAmong(reports: readonly Report[]): Report | undefined {
+function leaderAmong(reports: readonly ServerReport[]): ServerReport | undefined {
   const claims = reports.filter(({ meta }) => meta.state === 'LEADER');
   return claims.length === 1 ? claims[0] : undefined;
 }
 
 /** A server outside the configuration applies no entries, so it may be healthy and still show old assignments. */
-function follows({ meta, members }: Report, leader: Report): boolean {
+function follows({ meta, members }: ServerReport, leader: ServerReport): boolean {
   const isMember = leader.members.includes(meta.id) && members.includes(meta.id);
   return isMember && meta.leader === leader.meta.id && meta.term === leader.meta.term;
 }
 
 /** Any of the pods that failed may have been the leader. */
-function withoutLeader(results: readonly PromiseSettledResult<Report>[]): string {
+function withoutLeader(results: readonly PromiseSettledResult<ServerReport>[]): string {
   const failures = results.filter((result) => result.status === 'rejected');
   const causes = new Set(failures.map(({ reason }) => describeFailure(reason)));
   const detail = causes.size === 0 ? '' : ` (${[...causes].slice(0, 2).join('; ')})`;

@@ -19,7 +19,7 @@ import {
 import type { MetaGroup, Server } from './monitor.ts';
 
 /** What one server holds, read while it was current in the meta group. */
-export interface Report {
+export interface ServerReport {
   readonly node: AdminNode;
   readonly server: Server;
   readonly meta: MetaGroup;
@@ -35,7 +35,7 @@ const holdingsPath = `/jsz?streams=1&config=1&raft=1&limit=${maxAccounts}`;
  * Takes two rounds, each within the node's timeout. The health check comes first, because a server that has not caught
  * up shows old assignments. Throws if the report is missing or incomplete.
  */
-export async function readReport(node: AdminNode, withConsumers: boolean): Promise<Report> {
+export async function readReport(node: AdminNode, withConsumers: boolean): Promise<ServerReport> {
   const [health, server] = await Promise.all([get(node, '/healthz?js-meta-only=true'), readServer(node)]);
   if (health.status !== 200) throw new StatusError(health);
   const [raft, holdings] = await Promise.all([

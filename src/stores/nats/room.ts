@@ -1,5 +1,5 @@
 import type { Capacity, Footprint, StorageKind } from '../../membership/model/evidence.ts';
-import type { Report, Stream } from './report.ts';
+import type { ServerReport, Stream } from './report.ts';
 
 /** A stream may grow to its `max_bytes`, which each of its servers reserves. Even an empty one needs a byte to be created. */
 export function footprintOf(replicas: readonly Stream[]): Footprint {
@@ -13,7 +13,7 @@ export function footprintOf(replicas: readonly Stream[]): Footprint {
  * Whether NATS would consider the server for the stream, as `selectPeerGroup` does. It compares only `max_bytes` with the free
  * space, so a stream without one is also placed on a server that is full.
  */
-export function mayBeChosen(report: Report, { config }: Stream): boolean {
+export function mayBeChosen(report: ServerReport, { config }: Stream): boolean {
   const { limit, stored, reserved } = usageOf(report, config.storage);
   const hasRoom = config.max_bytes <= 0 || config.max_bytes <= limit - Math.max(stored, reserved);
   const { tags } = report.server;
@@ -25,11 +25,11 @@ function satisfies(own: readonly string[], tag: string): boolean {
   return own.includes(tag.replace(/^!/, '').trim().toLowerCase()) !== tag.startsWith('!');
 }
 
-export function capacitiesOf(report: Report): Readonly<Record<StorageKind, Capacity>> {
+export function capacitiesOf(report: ServerReport): Readonly<Record<StorageKind, Capacity>> {
   return { file: capacityOf(report, 'file'), memory: capacityOf(report, 'memory') };
 }
 
-function capacityOf(report: Report, storage: StorageKind): Capacity {
+function capacityOf(report: ServerReport, storage: StorageKind): Capacity {
   const { setting, limit, stored, reserved } = usageOf(report, storage);
   const streams = report.holdings.account_details
     .flatMap(({ stream_detail }) => stream_detail)
@@ -43,7 +43,7 @@ function capacityOf(report: Report, storage: StorageKind): Capacity {
   return { setting, limit, unaccounted };
 }
 
-function usageOf({ holdings }: Report, storage: StorageKind) {
+function usageOf({ holdings }: ServerReport, storage: StorageKind) {
   const { config, memory, reserved_memory, reserved_storage } = holdings;
   return storage === 'memory'
     ? { setting: 'max_memory_store', limit: config.max_memory, stored: memory, reserved: reserved_memory }

@@ -13,7 +13,7 @@ import {
   isUnknownToken,
   query,
 } from '../vault-api/client.ts';
-import type { Health, Indexes, RaftServer } from '../vault-api/client.ts';
+import type { VaultHealth, Indexes, RaftServer } from '../vault-api/client.ts';
 import {
   classifyReadFailure,
   endpointOf,
@@ -68,7 +68,7 @@ function withoutStoreChanges(result: ReadResult): ReadResult {
  * responses are committed. If a standby's log grows, it has heard from a leader since the read began. Throws
  * `StatusError`, `InvalidResponse` or `HttpError`.
  */
-async function readView(node: AdminNode, cluster: Health, withLiveness: boolean): Promise<View> {
+async function readView(node: AdminNode, cluster: VaultHealth, withLiveness: boolean): Promise<View> {
   const { parsed, nodeId } = await query(node, { path: 'sys/storage/raft/configuration' }, configurationSchema);
   const { servers } = parsed.data.config;
   const memberId = nodeId ?? (await findOwnId(node, servers));

@@ -4,7 +4,7 @@ import type { Member, MemberRecord, RaftRole, ReadResult, View } from '../../mem
 import type { HttpResponse } from '../../ports/http.ts';
 import {
   atMost,
-  checkMembers,
+  validateMembers,
   decodeResponse,
   directorySchema,
   indexSchema,
@@ -78,7 +78,7 @@ function unauthorized(message: string, { session }: AdminNode): ReadResult {
 function toView({ node_id, dir, leader, nodes, raft }: StoreStatus): View {
   const configuration = nodes.map(toMember);
   // A node that has not joined yet lists no members.
-  if (configuration.length > 0) checkMembers(configuration, 'nodes');
+  if (configuration.length > 0) validateMembers(configuration, 'nodes');
   return {
     memberId: node_id,
     name: node_id,

@@ -98,7 +98,7 @@ const serverSchema = z.object({
 
 /** `GET /v1/sys/health` on an unsealed node. */
 export const healthSchema = z.object({ cluster_id: printableText.min(1), version: versionSchema });
-export type Health = z.output<typeof healthSchema>;
+export type VaultHealth = z.output<typeof healthSchema>;
 
 /** `GET /v1/sys/health` on a sealed node. */
 const sealedHealthSchema = z.object({ sealed: z.literal(true) });

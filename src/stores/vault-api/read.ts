@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Member, MemberRecord, ReadResult } from '../../membership/model/evidence.ts';
 import { HttpError } from '../../ports/http.ts';
 import type { HttpResponse } from '../../ports/http.ts';
-import { checkMembers, firstLabel, parseGoDuration } from '../common/decode.ts';
+import { validateMembers, firstLabel, parseGoDuration } from '../common/decode.ts';
 import type { AdminNode } from '../common/driver.ts';
 import { failed, StatusError } from '../common/errors.ts';
 import {
@@ -69,7 +69,7 @@ export function toMembers(servers: readonly RaftServer[]): readonly Member[] {
     suffrage: voter ? 'Voter' : 'Nonvoter',
     address,
   }));
-  checkMembers(members, 'servers');
+  validateMembers(members, 'servers');
   return members;
 }
 

@@ -14,7 +14,7 @@ import {
   noActiveNode,
   query,
 } from '../vault-api/client.ts';
-import type { Health, RaftServer } from '../vault-api/client.ts';
+import type { VaultHealth, RaftServer } from '../vault-api/client.ts';
 import {
   classifyReadFailure,
   endpointOf,
@@ -72,7 +72,11 @@ export async function readDigests({ leader, followers, sleep }: RecheckRequest):
   return [digestOf(active), ...(await Promise.all(followers.map(recheckStandby)))];
 }
 
-function standbyDigest({ cluster_id, version }: Health, nodeId: string | undefined, leaderId: string | null): string {
+function standbyDigest(
+  { cluster_id, version }: VaultHealth,
+  nodeId: string | undefined,
+  leaderId: string | null,
+): string {
   return JSON.stringify([cluster_id, version, nodeId, leaderId]);
 }
 

@@ -4,7 +4,7 @@ import type { Member, RaftRole, ReadResult, View } from '../../membership/model/
 import type { HttpResponse } from '../../ports/http.ts';
 import {
   atMost,
-  checkMembers,
+  validateMembers,
   decodeResponse,
   parseLastContact,
   printableText,
@@ -63,7 +63,7 @@ function unauthorized(message: string, { session }: AdminNode): ReadResult {
 function toView({ name, leaderId, raft }: StartedStatistics): View {
   const configuration = raft.latestConfiguration.map(toMember);
   // A node that has not joined yet lists no members.
-  if (configuration.length > 0) checkMembers(configuration, 'raft.latestConfiguration');
+  if (configuration.length > 0) validateMembers(configuration, 'raft.latestConfiguration');
   return {
     memberId: name,
     name,

@@ -1,4 +1,4 @@
-import { statusOf } from '../../../src/controller/admin/certificate-dates.ts';
+import { certificateStatusOf } from '../../../src/controller/admin/certificate-dates.ts';
 import { ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const server = { certificate: 'server' };
@@ -21,7 +21,10 @@ const day = 86_400_000;
  */
 function renewedCa(daysBefore: number, lag = 80) {
   const notAfter = (daysBefore - lag) * day;
-  const status = statusOf({ role: 'CA', subject: 'ca', notBefore: notAfter - 364 * day, notAfter, seenAt: 0 }, 0);
+  const status = certificateStatusOf(
+    { role: 'CA', subject: 'ca', notBefore: notAfter - 364 * day, notAfter, seenAt: 0 },
+    0,
+  );
   const series = certificate(`${notAfter / 1000}x90`, `${Number(status?.state !== 'Valid')}x90`, { certificate: 'ca' });
   return { series, labels: { certificate: 'ca' } };
 }

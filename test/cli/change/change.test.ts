@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 
-import { select } from '../../../src/cli/change/raft-clusters.ts';
+import { selectRaftClusters } from '../../../src/cli/change/raft-clusters.ts';
 import { liftGuard, restoreGuard } from '../../../src/cli/commands/guard.ts';
 import { reconcile } from '../../../src/cli/commands/reconcile.ts';
 import { resume, suspend } from '../../../src/cli/commands/suspend.ts';
@@ -47,7 +47,7 @@ function cluster(objects: readonly Stored[], operator: (object: Stored) => void 
   const { terminal, written } = screen();
   const clock = { now: () => ({ monotonic: now, wall: now }), sleep };
   const session = { api, terminal, clock, namespace: 'db' } as unknown as Session;
-  return { session, writes, written, named: async (...names: string[]) => select(session, names, {}) };
+  return { session, writes, written, named: async (...names: string[]) => selectRaftClusters(session, names, {}) };
 }
 
 const reporting = (type: string, status: string, reason: string) => (object: Stored) => {
@@ -63,12 +63,12 @@ test.each([
   [['a'], { allNamespaces: true }, 'needs --all'],
   [['sts/a'], {}, 'needs a RaftCluster'],
 ] as const)('%j with %j selects nothing', async (names, flags, cause) => {
-  await expect(select(cluster([stored('a')]).session, names, flags)).rejects.toThrow(cause);
+  await expect(selectRaftClusters(cluster([stored('a')]).session, names, flags)).rejects.toThrow(cause);
 });
 
 test('suspend continues after a failure, and reports it', async () => {
   const { session, writes, written } = cluster([stored('denied'), stored('a')]);
-  expect(await suspend(session, await select(session, [], { all: true }), {})).toBe('unknown');
+  expect(await suspend(session, await selectRaftClusters(session, [], { all: true }), {})).toBe('unknown');
   expect(writes).toEqual(['a {"spec":{"suspend":true}}']);
   expect(written.out).toBe('db/denied: Missing permission.\ndb/a: Suspended.\n');
 });

@@ -1,6 +1,6 @@
 import { requestAnnotation } from '../../../src/api/annotations.ts';
 import { bypassKey } from '../../../src/api/disruption-guard.ts';
-import { select } from '../../../src/cli/change/raft-clusters.ts';
+import { selectRaftClusters } from '../../../src/cli/change/raft-clusters.ts';
 import { bypassGuard } from '../../../src/cli/commands/bypass.ts';
 import type { BypassFlags } from '../../../src/cli/commands/bypass.ts';
 import type { Session } from '../../../src/cli/kube/session.ts';
@@ -80,7 +80,7 @@ export class Harness {
       prompt: this.prompt,
       namespace: 'demo',
     } as unknown as Session;
-    const verdict = await command(session, await select(session, ['db'], {}), flags);
+    const verdict = await command(session, await selectRaftClusters(session, ['db'], {}), flags);
     return `${verdict} ${Object.values(written).join(' ').replaceAll(/\s+/g, ' ')}`;
   }
 

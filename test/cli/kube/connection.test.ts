@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import * as fc from 'fast-check';
 
 import { Api } from '../../../src/cli/kube/api.ts';
-import { addConnectionFlags, parseTimeout } from '../../../src/cli/kube/connection-flags.ts';
+import { addConnectionFlags, parseRequestTimeout } from '../../../src/cli/kube/connection-flags.ts';
 import { portForwarder } from '../../../src/cli/kube/port-forward.ts';
 import { pods } from '../../../src/kube/resource.ts';
 import { createClock } from '../../../src/ports/clock.ts';
@@ -77,7 +77,7 @@ test('the request timeout applies to requests and tunnels', async () => {
 
 test('a timeout is whole seconds or the sum of its parts', async () => {
   const property = fc.property(fc.nat(99), fc.nat(99), fc.nat(999), (m, s, ms) => {
-    expect([`${s}`, `${m}m${s}s${ms}ms`].map(parseTimeout)).toEqual([s * 1000, m * 60_000 + s * 1000 + ms]);
+    expect([`${s}`, `${m}m${s}s${ms}ms`].map(parseRequestTimeout)).toEqual([s * 1000, m * 60_000 + s * 1000 + ms]);
   });
   await fc.assert(property, { seed: 1 });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, jest, test } from '@jest/globals';
 
 import { render } from '../../../src/api/advice/message.ts';
-import { previewOf } from '../../../src/cli/replace/plan/preview.ts';
+import { previewReplacement } from '../../../src/cli/replace/plan/preview.ts';
 import { readSubject } from '../../../src/cli/replace/read/subject.ts';
 import { inspectTarget } from '../../../src/cli/replace/read/target.ts';
 import type { Request } from '../../../src/cli/replace/request.ts';
@@ -14,7 +14,7 @@ async function plan(store: Etcd, stated: Partial<Request> = {}): Promise<string>
   jest.spyOn(session.clock, 'sleep').mockResolvedValue();
   const request = { store: ['sts/db'], pods: ['db-1'], scriptJoins: false, ...stated };
   const subject = await readSubject(session, await inspectTarget(session, statefulSet, {}), 'db-1', request);
-  const { verdict, summary, notes } = previewOf(subject, false, false);
+  const { verdict, summary, notes } = previewReplacement(subject, false, false);
   return [verdict, summary, ...notes.map((note) => render(note))].join(' ');
 }
 

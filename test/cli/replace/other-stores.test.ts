@@ -5,7 +5,7 @@ import type { Workload } from '../../../src/cli/discover/workloads.ts';
 import type { Forward } from '../../../src/cli/kube/port-forward.ts';
 import { procedures } from '../../../src/cli/replace/plan/procedures.ts';
 import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
-import type { Subject } from '../../../src/cli/replace/read/subject.ts';
+import type { PodToReplace } from '../../../src/cli/replace/read/subject.ts';
 import { Container } from '../../../src/controller/observe/container.ts';
 import { fakeCluster } from '../fakes/fake-cluster.ts';
 import type { Responder } from '../fakes/fake-cluster.ts';
@@ -123,7 +123,7 @@ test('a Vault pod that comes back sealed ends the command with how to unseal it'
   expect([world.state.newVolumes, leftoversIn(world)]).toEqual([['db-1'], ['Lease']]);
 });
 
-function subjectWith(args: readonly string[], seeds: readonly string[] = [], scriptJoins = false): Subject {
+function subjectWith(args: readonly string[], seeds: readonly string[] = [], scriptJoins = false): PodToReplace {
   const workload = {
     container: new Container({ args }, {}),
     hints: {},
@@ -134,7 +134,7 @@ function subjectWith(args: readonly string[], seeds: readonly string[] = [], scr
     pod: { name: 'db-0', namespace: 'demo' },
     request: { store: ['sts/db'], pods: ['db-0'], scriptJoins },
     inspection: { discovered: { group: [workload] } },
-  } as unknown as Subject;
+  } as unknown as PodToReplace;
 }
 
 test.each([

@@ -2,7 +2,7 @@ import { expect, jest, test } from '@jest/globals';
 
 import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
 import { status as showStatus } from '../../../src/cli/commands/status.ts';
-import { observe, type Query } from '../../../src/cli/inspect/observe.ts';
+import { observe, type StoreQuery } from '../../../src/cli/inspect/observe.ts';
 import { Tunnels } from '../../../src/cli/inspect/tunnels.ts';
 import { projectSet } from '../../../src/controller/cache/projections.ts';
 import { drivers } from '../../../src/stores/drivers.ts';
@@ -11,7 +11,7 @@ import { ManualClock } from '../../kube/manual-clock.ts';
 import { etcd, etcdContainer, fakeCluster } from '../fakes/fake-cluster.ts';
 import type { Responder } from '../fakes/fake-cluster.ts';
 
-function queryOf(replicas: number, scaling?: Query['scaling']): Query {
+function queryOf(replicas: number, scaling?: StoreQuery['scaling']): StoreQuery {
   const sets = new Map([['arc', projectSet(statefulSet({ replicas }))]]);
   return {
     spec: raftClusterSpec.parse({ store: { type: 'Arc' }, members: [{ statefulSet: 'arc' }] }),

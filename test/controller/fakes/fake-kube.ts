@@ -2,7 +2,7 @@ import type { Writable } from '../../../src/kube/body.ts';
 import type { CallOptions, ObjectKey } from '../../../src/kube/kube-client.ts';
 import { KubeError } from '../../../src/kube/kube-error.ts';
 import type { KubeObject } from '../../../src/kube/kube-object.ts';
-import type { Resource, Target } from '../../../src/kube/resource.ts';
+import type { Resource, RequestTarget } from '../../../src/kube/resource.ts';
 
 export interface Call {
   readonly verb: 'get' | 'create' | 'update' | 'patch' | 'delete';
@@ -111,7 +111,7 @@ export class FakeKube {
   /** Only records the request. */
   async patch<T extends KubeObject>(
     { plural }: Resource<T>,
-    { name, subresource }: ObjectKey & Pick<Target, 'subresource'>,
+    { name, subresource }: ObjectKey & Pick<RequestTarget, 'subresource'>,
     _patch: unknown,
     options: CallOptions = {},
   ): Promise<T> {

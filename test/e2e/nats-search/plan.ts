@@ -1,4 +1,4 @@
-import { settingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
+import { streamSettingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
 import { Seeded } from '../../simulation/engine/seeded.ts';
 import { drawStreams } from './draw-streams.ts';
 import type { StreamPlan } from './draw-streams.ts';
@@ -64,7 +64,7 @@ function withoutPvcs(drawn: Setting, random: Seeded): Plan {
   const setting = { ...drawn, servers: 3, operations, victim: undefined, hasUniqueTag: false };
   const streams = drawStreams(random, setting)
     .filter(({ config }) => config.retention !== 'interest')
-    .filter(({ config }) => settingsOf(config).every(([name]) => verifiedSettings.has(name)))
+    .filter(({ config }) => streamSettingsOf(config).every(([name]) => verifiedSettings.has(name)))
     .map((stream) => ({
       ...stream,
       on: [0, 1, 2],

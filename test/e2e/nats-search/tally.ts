@@ -1,4 +1,4 @@
-import { settingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
+import { streamSettingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
 import type { StreamConfig } from './draw-streams.ts';
 import type { ReadBack } from './read-back.ts';
 import type { Observer } from './run-seed.ts';
@@ -52,7 +52,7 @@ export class Tally {
 
 /** Its replicas, and its settings as the allow-list of the driver names them, such as `max_age` or `retention=limits`. */
 export function traitsOf(config: StreamConfig): readonly string[] {
-  const names = settingsOf(config).map(([name, value]) =>
+  const names = streamSettingsOf(config).map(([name, value]) =>
     verifiedSettings.get(name) ? `${name}=${String(value)}` : name,
   );
   return [`R${config.num_replicas}`, ...names];

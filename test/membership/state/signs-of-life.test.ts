@@ -8,7 +8,7 @@ import {
   showsContact,
   silenceIn,
 } from '../../../src/membership/state/signs-of-life.ts';
-import type { Report } from '../../../src/membership/state/signs-of-life.ts';
+import type { LeaderReport } from '../../../src/membership/state/signs-of-life.ts';
 import { scaledDown } from '../cluster.ts';
 
 /** A leader's record of a member whose pod has been absent since time 0. The response takes 5 ms. */
@@ -20,7 +20,7 @@ const open = (received: string) => ({ isConnected: true, received });
 const closed = (received: string) => ({ isConnected: false, received });
 const age = (silentFor: number, isPresumed = false) => ({ silentFor, isPresumed });
 
-function report([queriedAt, record, term = 7n]: Response, last?: Report): Report {
+function report([queriedAt, record, term = 7n]: Response, last?: LeaderReport): LeaderReport {
   const view = { ...leaderView, term, records: new Map(record && [['arc-4', record]]) };
   return reportOn('arc-4', { pod: 'arc-0', podUid: 'uid', view, queriedAt, respondedAt: queriedAt + 5 }, [], last);
 }

@@ -7,7 +7,7 @@ import type { Message } from '../../../src/api/advice/message.ts';
 import { detail, evidence, fromParts, text } from '../../../src/api/advice/text.ts';
 import { customResourceDefinition } from '../../../src/api/crd.ts';
 import { limits } from '../../../src/api/limits.ts';
-import { storedFindings } from '../../../src/membership/status/findings.ts';
+import { findingsField } from '../../../src/membership/status/findings.ts';
 import { describing, site } from '../../api/advice/steps.ts';
 import { misfits } from '../../api/released/misfits.ts';
 import type { StoredSchema } from '../../api/released/misfits.ts';
@@ -20,13 +20,13 @@ function finding(message: Message, subjects: readonly string[] = ['arc-1']): Fin
 
 /** Through a status that the API server would store unchanged. */
 function readBack(...findings: readonly Finding[]): readonly Finding[] {
-  const status = storedFindings(findings);
+  const status = findingsField(findings);
   expect(misfits(schema?.properties.status as StoredSchema, status, 'status')).toEqual([]);
   expect(JSON.parse(JSON.stringify(status))).toStrictEqual(status);
   return (status.findings ?? []).map((stored) => restoreFinding(stored, site));
 }
 
-test('no findings give no field', () => expect(storedFindings([])).toStrictEqual({}));
+test('no findings give no field', () => expect(findingsField([])).toStrictEqual({}));
 
 test('a finding is read back with its evidence, details and steps', () => {
   const first = describing('arc-1', { condition: 'If it hangs', tail: '. Mind the disk.' });
@@ -44,7 +44,7 @@ test('only words are stored as a state', () =>
   expect(readBack({ ...finding(''), state: text`${diagnosed('PodNotRunning')}Down.` })).toEqual([finding('Down.')]));
 
 test('a step does not store its namespace', () =>
-  expect(storedFindings([finding(text`${describing('arc-1')}`)]).findings?.[0]?.steps).toEqual([
+  expect(findingsField([finding(text`${describing('arc-1')}`)]).findings?.[0]?.steps).toEqual([
     { kind: 'DescribePod', risk: 'Reads', lead: 'Check', pods: ['arc-1'] },
   ]));
 

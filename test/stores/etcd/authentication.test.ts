@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpRequest, HttpResponse } from '../../../src/ports/http.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
-import type { Session } from '../../../src/stores/common/driver.ts';
+import type { LoginSession } from '../../../src/stores/common/driver.ts';
 import { httpResponse } from '../scripted-http.ts';
 import { nodeOf } from './node.ts';
 import { FakeEtcd } from './fake-etcd.ts';
@@ -16,7 +16,7 @@ const badToken = recordingOf('15-auth, remove_badToken').response;
 const noLeader = httpResponse(503, { code: 14, message: 'etcdserver: no leader' });
 const learner = httpResponse(400, { code: 9, message: 'etcdserver: rpc not supported for learner' });
 
-class PlainSession implements Session {
+class PlainSession implements LoginSession {
   readonly username = 'root';
   readonly password = 'canary-password';
   token: string | undefined;
@@ -51,7 +51,7 @@ function etcdWith(response: HttpResponse | Error, good: string | undefined): Fak
 }
 
 const given = (token: string) => httpResponse(200, { header: {}, token });
-const mayRemove = async (etcd: FakeEtcd, session: Session) => driver.mayRemove(nodeOf(etcd, { session }));
+const mayRemove = async (etcd: FakeEtcd, session: LoginSession) => driver.mayRemove(nodeOf(etcd, { session }));
 
 describe('a user with a password', () => {
   test.each([

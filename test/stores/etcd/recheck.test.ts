@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { HttpError } from '../../../src/ports/http.ts';
 import type { HttpResponse } from '../../../src/ports/http.ts';
-import type { Session } from '../../../src/stores/common/driver.ts';
+import type { LoginSession } from '../../../src/stores/common/driver.ts';
 import { createEtcdDriver } from '../../../src/stores/etcd/driver.ts';
 import { recheckAfter } from '../recheck-after.ts';
 import { httpResponse } from '../scripted-http.ts';
@@ -27,7 +27,7 @@ function member(id: string, { members = ['1', '2'], list, ...change }: Change = 
   return new FakeEtcd((path) => (path === statusPath ? httpResponse(200, status) : (list ?? listed)));
 }
 
-async function recheck(leader: FakeEtcd, follower: FakeEtcd, session?: Session) {
+async function recheck(leader: FakeEtcd, follower: FakeEtcd, session?: LoginSession) {
   const after = [leader, follower].map((http) => nodeOf(http, session && { session }));
   return recheckAfter(driver, [nodeOf(member('1')), nodeOf(member('2'))], after);
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { describe, expect, test } from '@jest/globals';
 
-import { settingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
+import { streamSettingsOf, verifiedSettings } from '../../../src/stores/nats/movable.ts';
 import { readReplicas } from '../../../src/stores/nats/replicas.ts';
 import { drawPlan } from '../../e2e/nats-search/plan.ts';
 import { laneSeeds, seedsIn, traitsOf } from '../../e2e/nats-search/tally.ts';
@@ -164,4 +164,4 @@ test('a stream in memory is marked while its replicas change', async () => {
   expect(await groupOf(replay.setStream('cluster.desired', {}))).toMatchObject({ isChangingInMemory: true });
 });
 
-test('a source that is null has no settings', () => expect(settingsOf({ sources: [null] })).toEqual([]));
+test('a source that is null has no settings', () => expect(streamSettingsOf({ sources: [null] })).toEqual([]));

@@ -2,7 +2,7 @@
 import type { CopyDifference, UncomparedGroup } from '../../../src/membership/model/copies.ts';
 import { compareStreams } from '../../../src/stores/nats/copies.ts';
 import type { State } from '../../../src/stores/nats/copy-rules.ts';
-import type { Report } from '../../../src/stores/nats/report.ts';
+import type { ServerReport } from '../../../src/stores/nats/report.ts';
 import { FakeHttp } from '../fake-http.ts';
 import { httpResponse } from '../scripted-http.ts';
 
@@ -55,7 +55,7 @@ export async function compare(
       server: { now },
       meta: { id: 'abc'[index] },
       holdings: { account_details: [{ id: 'A', stream_detail: [first, ...others] }] },
-    } as unknown as Report;
+    } as unknown as ServerReport;
   });
   const { differences = [], uncompared = [] } = await compareStreams(reports, async (pause) => void pauses.push(pause));
   const results = [...differences.map(describeDifference), ...uncompared.map(describeUncompared)];

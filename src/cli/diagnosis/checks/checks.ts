@@ -7,14 +7,14 @@ import { checkLostVolumes } from './lost-volumes.ts';
 import { checkNetwork } from '../network/network.ts';
 import { checkOfflineStreams } from '../offline-streams.ts';
 import { checkReplacements } from './replacements.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import { checkSetup } from '../setup/setup.ts';
 import type { Subject } from '../subject.ts';
 import { checkUnknownCauses } from './unknown-causes.ts';
 import { checkWaiting } from './waiting.ts';
 
 export interface DiagnosisCheck {
-  readonly run: (diagnosis: Diagnosis, subject: Subject) => Diagnosis | Promise<Diagnosis>;
+  readonly run: (diagnosis: DraftReport, subject: Subject) => DraftReport | Promise<DraftReport>;
   /** It sends requests to explain a verdict. A quick diagnosis skips it, so its headlines are ignored. */
   readonly onlyExplains?: true;
 }
@@ -36,7 +36,7 @@ export const diagnosisChecks: readonly DiagnosisCheck[] = [
   { run: checkDeletionGuard, onlyExplains: true },
 ];
 
-async function checkDeletionGuard(diagnosis: Diagnosis, { session, cluster }: Subject): Promise<Diagnosis> {
+async function checkDeletionGuard(diagnosis: DraftReport, { session, cluster }: Subject): Promise<DraftReport> {
   if (!cluster) return diagnosis;
   return { ...diagnosis, deletionGuard: await deletionGuardOf(session.api, diagnosis.namespace, cluster) };
 }

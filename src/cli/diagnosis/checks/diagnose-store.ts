@@ -15,9 +15,9 @@ import { diagnosisFromRaftCluster } from '../from-raft-cluster.ts';
 import { readRaftCluster } from '../stored-cluster.ts';
 import type { StoredCluster } from '../stored-cluster.ts';
 import { operationOf } from '../operation.ts';
-import type { Diagnosis, Report } from '../report.ts';
+import type { DraftReport, Report } from '../report.ts';
 import { optionalRead } from '../unread.ts';
-import type { QueriedStore, Source, Subject } from '../subject.ts';
+import type { QueriedStore, DiagnosisSource, Subject } from '../subject.ts';
 
 interface Options {
   /** Skips the checks that only explain the verdict. */
@@ -26,9 +26,9 @@ interface Options {
   readonly reads?: Subject['reads'];
 }
 
-type Start = readonly [Diagnosis, Omit<Subject, 'session' | 'reads'>];
+type Start = readonly [DraftReport, Omit<Subject, 'session' | 'reads'>];
 
-export async function diagnoseStore(session: Session, source: Source, options: Options = {}): Promise<Report> {
+export async function diagnoseStore(session: Session, source: DiagnosisSource, options: Options = {}): Promise<Report> {
   const { isQuick = false, reads = cachedReads(session.api) } = options;
   const [start, about] = 'inspection' in source ? await fromPods(session, source) : fromRaftCluster(source);
   const subject = { ...about, session, reads };
@@ -43,7 +43,7 @@ export async function diagnoseStore(session: Session, source: Source, options: O
 }
 
 /** The only place that computes a verdict. */
-export function withVerdict(diagnosis: Diagnosis): Report {
+export function withVerdict(diagnosis: DraftReport): Report {
   const { headlines, usesRaft, findings } = diagnosis;
   const verdict = worstOf(headlines.map((headline) => headline.verdict));
   const opening = verdict === 'healthy' && usesRaft !== false ? ['Healthy.'] : [];
@@ -51,7 +51,7 @@ export function withVerdict(diagnosis: Diagnosis): Report {
   return { ...diagnosis, verdict, summary, findings: ranked(findings) };
 }
 
-function fromRaftCluster({ cluster, snapshot }: Exclude<Source, QueriedStore>): Start {
+function fromRaftCluster({ cluster, snapshot }: Exclude<DiagnosisSource, QueriedStore>): Start {
   const given = storeArgumentsOf(cluster.spec);
   const settings = settingsOf(snapshot.namespace, cluster.spec);
   const about = { cluster, snapshot, settings, given, via: viaRaftCluster(given) };

@@ -10,7 +10,7 @@ import { found, merged } from '../findings.ts';
 import { fitToShow } from '../logs/masking.ts';
 import { podFailures } from '../pod-failure.ts';
 import { isHealthy } from '../report.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { Subject } from '../subject.ts';
 import { optionalRead } from '../unread.ts';
 
@@ -21,7 +21,10 @@ const maxLength = 300;
 const redundant: ReadonlySet<string | undefined> = new Set(['BackOff', 'Failed', 'FailedScheduling', 'Unhealthy']);
 
 /** Sends no request unless a pod is missing, or is down and has no log. */
-export async function checkEvents(diagnosis: Diagnosis, { session, snapshot, settings }: Subject): Promise<Diagnosis> {
+export async function checkEvents(
+  diagnosis: DraftReport,
+  { session, snapshot, settings }: Subject,
+): Promise<DraftReport> {
   const { namespace, sets, pods } = snapshot;
   const failures = podFailures(snapshot, settings);
   const suspects = [...sets.values()].flatMap((set) => {

@@ -16,7 +16,7 @@ import type { ReplacementRecord } from '../../replace/record.ts';
 import { inOrder } from '../../replace/request.ts';
 import { found, withVia } from '../findings.ts';
 import { isHealthy } from '../report.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import { optionalRead } from '../unread.ts';
 import type { Subject } from '../subject.ts';
 
@@ -30,7 +30,10 @@ interface Unfinished {
 }
 
 /** Sends no request unless a pod looks as if it were being replaced. */
-export async function checkReplacements(diagnosis: Diagnosis, { session, snapshot, via }: Subject): Promise<Diagnosis> {
+export async function checkReplacements(
+  diagnosis: DraftReport,
+  { session, snapshot, via }: Subject,
+): Promise<DraftReport> {
   const sets = [...snapshot.sets.values()];
   const all = (await Promise.all(sets.map(async (set) => unfinishedIn(set, session, diagnosis, snapshot)))).flat();
   if (all.length === 0) return diagnosis;
@@ -66,7 +69,7 @@ export async function checkReplacements(diagnosis: Diagnosis, { session, snapsho
 async function unfinishedIn(
   set: CachedSet,
   session: Session,
-  diagnosis: Diagnosis,
+  diagnosis: DraftReport,
   { pods }: Snapshot,
 ): Promise<readonly Unfinished[]> {
   const held = [...pods.values()].filter((pod) => pod.isBeingReplaced && ordinalIn(set.name, pod.name) !== undefined);
@@ -92,7 +95,7 @@ async function unfinishedIn(
 }
 
 /** A pod that could not be queried shows nothing. Stores other than etcd promote their members themselves. */
-function mayBeJoining(pod: string, diagnosis: Diagnosis): boolean {
+function mayBeJoining(pod: string, diagnosis: DraftReport): boolean {
   const member = memberOf(pod, diagnosis);
   if (!member) return !isHealthy(diagnosis) && hasLeader(diagnosis);
   return (
@@ -103,7 +106,7 @@ function mayBeJoining(pod: string, diagnosis: Diagnosis): boolean {
 function recorded(
   record: ReplacementRecord,
   current: Pod | undefined,
-  diagnosis: Diagnosis,
+  diagnosis: DraftReport,
   now: number,
 ): Unfinished | [] {
   const { pod, podUid, role, updatedAt } = record;
@@ -119,14 +122,14 @@ function recorded(
   return { ...about, state: `Pod ${pod} is not a live member, and its replacement was interrupted.`, isCause: false };
 }
 
-function isLearner(pod: string, diagnosis: Diagnosis): boolean {
+function isLearner(pod: string, diagnosis: DraftReport): boolean {
   return stores[diagnosis.store].capabilities.addsLearners && memberOf(pod, diagnosis)?.isVoter === false;
 }
 
-function memberOf(name: string, { members }: Diagnosis) {
+function memberOf(name: string, { members }: DraftReport) {
   return members.find(({ pod }) => pod === name);
 }
 
-function hasLeader({ members }: Diagnosis): boolean {
+function hasLeader({ members }: DraftReport): boolean {
   return members.some(({ role }) => role === 'leader');
 }

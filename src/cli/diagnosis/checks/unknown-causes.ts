@@ -8,14 +8,14 @@ import { responds } from '../members.ts';
 import { cutOffPods, explanations } from '../network/cut-off.ts';
 import { peersOf } from '../network/peers.ts';
 import { whyItFails } from '../pod-failure.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { Subject } from '../subject.ts';
 
 /** These say that a pod is down, and not why. */
 const crashes: ReadonlySet<string> = new Set(['PodDown', 'PodNotRunning', 'MayHaveLostDisk']);
 
 /** Changes only the findings on logs, so it does nothing unless those were read. */
-export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, session }: Subject): Diagnosis {
+export function checkUnknownCauses(diagnosis: DraftReport, { snapshot, settings, session }: Subject): DraftReport {
   const first = diagnosis.findings.find(({ source }) => source === 'Log');
   if (!first) return diagnosis;
   const containers = storeContainers(snapshot, settings);
@@ -40,7 +40,7 @@ export function checkUnknownCauses(diagnosis: Diagnosis, { snapshot, settings, s
 }
 
 /** What has a known cause: the whole store, whose pods a probe may then kill, or each of these pods. */
-function explanationOf({ subjects: pods }: Finding, diagnosis: Diagnosis): 'store' | 'pod' | undefined {
+function explanationOf({ subjects: pods }: Finding, diagnosis: DraftReport): 'store' | 'pod' | undefined {
   const known = explanations(diagnosis).filter(({ source, cause }) => !crashes.has(cause) && source !== 'StoreAlarm');
   if (known.some((finding) => isOnQuorum(finding) && finding.subjects.length === 0)) return 'store';
   const explained = new Set(known.flatMap(({ subjects }) => subjects));
@@ -49,7 +49,7 @@ function explanationOf({ subjects: pods }: Finding, diagnosis: Diagnosis): 'stor
 }
 
 /** Whether the log of a running pod is the best that is known of its failure. */
-function runsInVain(log: Finding, { findings, members }: Diagnosis, cutOff: ReadonlySet<string>): boolean {
+function runsInVain(log: Finding, { findings, members }: DraftReport, cutOff: ReadonlySet<string>): boolean {
   const [pod = ''] = log.subjects;
   const failsRequests = findings.some(({ source }) => source === 'StoreAlarm') && !members.some(responds);
   if (log.cause === 'ErrorsLogged') return cutOff.has(pod) || failsRequests;
@@ -58,7 +58,7 @@ function runsInVain(log: Finding, { findings, members }: Diagnosis, cutOff: Read
 }
 
 /** Such a step shows a log too, and comes with warnings about the volumes. */
-function hasReadingStepOnQuorum({ findings }: Diagnosis): boolean {
+function hasReadingStepOnQuorum({ findings }: DraftReport): boolean {
   const { steps = [] } = nextStep(findings.filter(isOnQuorum)) ?? {};
   return steps.some(hasCommand) && steps.every(({ risk }) => risk === 'Reads');
 }

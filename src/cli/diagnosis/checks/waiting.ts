@@ -5,7 +5,7 @@ import { at, listAt, textAt } from '../../kube/api.ts';
 import type { Api } from '../../kube/api.ts';
 import { ifPermitted } from '../unread.ts';
 import type { Subject } from '../subject.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 
 /** Node autoscalers set these instead of cordoning. */
 const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted']);
@@ -14,7 +14,7 @@ const drainTaints: ReadonlySet<string> = new Set(['ToBeDeletedByClusterAutoscale
 const holdsNothing: ReadonlySet<string> = new Set(['GuardLifted', 'RolloutsUnprotected', 'BudgetPending']);
 
 /** Sends no request unless the guard has a problem. */
-export async function checkWaiting(diagnosis: Diagnosis, { session: { api } }: Subject): Promise<Diagnosis> {
+export async function checkWaiting(diagnosis: DraftReport, { session: { api } }: Subject): Promise<DraftReport> {
   const { operation, members } = diagnosis;
   const guard = operation?.disruptionGuard;
   if (!operation || guard?.problem === undefined || holdsNothing.has(guard.state)) return diagnosis;

@@ -12,7 +12,7 @@ import type { LogCause } from '../../../stores/common/log.ts';
 import { drivers } from '../../../stores/drivers.ts';
 import { found, isEmpty } from '../findings.ts';
 import type { ReportFinding } from '../findings.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { ContainerRun } from './containers.ts';
 import type { LoggedCause } from './logged-cause.ts';
 import { remedies } from './remedies.ts';
@@ -36,7 +36,7 @@ const rulesOutReplacement: ReadonlySet<LogCause> = new Set([
 ]);
 
 /** One finding for each cause, with the line of its first pod. */
-export function withLogAdvice(diagnosis: Diagnosis, explained: readonly Explained[], via: Step['via']): Diagnosis {
+export function withLogAdvice(diagnosis: DraftReport, explained: readonly Explained[], via: Step['via']): DraftReport {
   if (explained.length === 0) return diagnosis;
   const own = [...Map.groupBy(explained, ({ cause }) => cause).values()].flatMap(([first, ...others]) =>
     first
@@ -55,7 +55,7 @@ export function withLogAdvice(diagnosis: Diagnosis, explained: readonly Explaine
   return { ...diagnosis, findings: ranked([...rest, ...own]) };
 }
 
-function findingOf(first: Explained, pods: readonly string[], diagnosis: Diagnosis, via: Step['via']): ReportFinding {
+function findingOf(first: Explained, pods: readonly string[], diagnosis: DraftReport, via: Step['via']): ReportFinding {
   const { cause, quotation, witness, peer } = first;
   const { shows, steps } = remedies[cause];
   const whose = pods.length === 1 && witness === first.pod ? 'Its log' : `The log of ${witness}`;
@@ -73,7 +73,7 @@ function findingOf(first: Explained, pods: readonly string[], diagnosis: Diagnos
 function revised(
   finding: ReportFinding,
   { pod, cause, run }: Explained,
-  { members, store }: Diagnosis,
+  { members, store }: DraftReport,
 ): readonly ReportFinding[] {
   const { allowsReplacement } = dataPolicyOf(drivers[store]);
   if (allowsReplacement && needsReplacement.has(cause))

@@ -10,10 +10,10 @@ import { at, listAt, textAt } from '../../kube/api.ts';
 import type { Pod, Snapshot } from '../../kube/snapshot.ts';
 import { responds } from '../members.ts';
 import { podFailure } from '../pod-failure.ts';
-import type { Diagnosis } from '../report.ts';
-import type { Peer } from './logged-cause.ts';
+import type { DraftReport } from '../report.ts';
+import type { LoggedPeer } from './logged-cause.ts';
 
-export interface StoreContainer extends Peer {
+export interface StoreContainer extends LoggedPeer {
   /** Absent if its log can say nothing, as before its first start or on a lost node. */
   readonly run?: ContainerRun;
 }
@@ -75,7 +75,7 @@ function statusOf({ spec, status }: Pod, adminPort: number): k8s.ContainerStatus
 /** It has crashed, or runs and does not work. If no pod responds, a Ready pod may only be out of the plugin's reach. */
 export function isFailing(
   { name, run }: StoreContainer,
-  { members, findings }: Diagnosis,
+  { members, findings }: DraftReport,
   { pods }: Snapshot,
 ): boolean {
   const member = members.find(({ pod }) => pod === name);
@@ -87,7 +87,7 @@ export function isFailing(
 /** Too few pods run to elect a leader, so those that do log only that the others are down. */
 export function lacksPeers(
   pods: readonly StoreContainer[],
-  { members, quorum = quorumOf(pods.length) }: Diagnosis,
+  { members, quorum = quorumOf(pods.length) }: DraftReport,
 ): boolean {
   const running = pods.filter(({ runsSince }) => runsSince !== undefined);
   return running.length < quorum && !members.some(({ role }) => role === 'leader');

@@ -5,7 +5,7 @@ import { someOf } from '../../../api/text.ts';
 import { found } from '../findings.ts';
 import type { ReportFinding } from '../findings.ts';
 import type { ContainerRun } from './containers.ts';
-import { shapeOf } from './excerpt.ts';
+import { linePatternOf } from './excerpt.ts';
 import type { Excerpt } from './excerpt.ts';
 import { fitToShow } from './masking.ts';
 
@@ -22,7 +22,7 @@ const room = 360;
 /** Pods that log alike share one. */
 export function errorFindings(logs: readonly PodLog[]): readonly ReportFinding[] {
   const keyOf = ({ excerpt, run }: PodLog) =>
-    [run.log.container, ...(excerpt?.lines ?? []).map(({ words }) => shapeOf(words)).toSorted()].join('\n');
+    [run.log.container, ...(excerpt?.lines ?? []).map(({ words }) => linePatternOf(words)).toSorted()].join('\n');
   return [...Map.groupBy(logs, keyOf).values()].flatMap((group) => {
     const [first] = group;
     const pods = group.map(({ pod }) => pod);

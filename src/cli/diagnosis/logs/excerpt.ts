@@ -6,12 +6,12 @@ export interface Excerpt {
   /** `last`: the log has no error, and this is its last line. */
   readonly level: 'last' | 'warning' | 'error' | 'fatal';
   /** Distinct, and the oldest first. They may contain credentials. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly ExcerptLine[];
   /** When the newest was logged, if that was long before the end of the run. */
   readonly staleSince: string | undefined;
 }
 
-export interface Line {
+export interface ExcerptLine {
   /** As it was logged. */
   readonly raw: string;
   /** Without its time and level. */
@@ -41,15 +41,15 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   // A start script's error is over once the server logs on.
   const resumed = all.filter(({ level }) => level !== undefined).at(-maxAfterExit);
   const final = new Set(all.slice(resumed ? all.indexOf(resumed) : 0));
-  const levelOf = (line: Line) => {
+  const levelOf = (line: ExcerptLine) => {
     if (line.level !== undefined) return line.level;
     if (!final.has(line) || !readsAsError(line.raw)) return 'info';
     return hasExited ? 'fatal' : 'error';
   };
-  const counts = Map.groupBy(all, ({ words }) => shapeOf(words));
+  const counts = Map.groupBy(all, ({ words }) => linePatternOf(words));
   // A server warns once about its settings, and repeatedly about what it cannot do.
-  const isHarmless = (line: Line) =>
-    levelOf(line) === 'warning' && !hasExited && counts.get(shapeOf(line.words))?.length === 1;
+  const isHarmless = (line: ExcerptLine) =>
+    levelOf(line) === 'warning' && !hasExited && counts.get(linePatternOf(line.words))?.length === 1;
   const problems = all.filter((line) => levelOf(line) !== 'info' && !isHarmless(line));
   const current = problems.filter(({ time }) => time >= end - recent);
   const candidates = current.length > 0 ? current : problems.filter((line) => levelOf(line) !== 'warning');
@@ -60,7 +60,7 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   const isLastWord = hasExited && last.level === undefined && level === 'warning';
   if (level === undefined || isLastWord) return { level: 'last', lines: [last], staleSince: undefined };
   const newestFirst = candidates.filter((line) => levelOf(line) === level).toReversed();
-  const groups = [...Map.groupBy(newestFirst, ({ words }) => shapeOf(words)).values()];
+  const groups = [...Map.groupBy(newestFirst, ({ words }) => linePatternOf(words)).values()];
   const newest = groups.flatMap(([line]) => line ?? []);
   const distinct = newest.filter((line) => !newest.some((other) => other !== line && extendsLine(other, line)));
   const staleSince = current.length > 0 ? undefined : formatTime(distinct[0]?.time ?? end);
@@ -68,16 +68,16 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
 }
 
 /** As a logged panic does the shorter one that the runtime prints. */
-function extendsLine(longer: Line, shorter: Line): boolean {
-  return shapeOf(longer.words).startsWith(`${shapeOf(shorter.words)}:`);
+function extendsLine(longer: ExcerptLine, shorter: ExcerptLine): boolean {
+  return linePatternOf(longer.words).startsWith(`${linePatternOf(shorter.words)}:`);
 }
 
 /** Equal for lines that differ only in counts, addresses, ordinals and IDs. */
-export function shapeOf(words: string): string {
+export function linePatternOf(words: string): string {
   return words.replace(/^panic: /, '').replaceAll(/[\da-f]*\d[\da-f]*/gi, '0');
 }
 
-function linesOf(log: string): readonly Line[] {
+function linesOf(log: string): readonly ExcerptLine[] {
   const entries: { time: number; raw: string }[] = [];
   for (const line of log.split(/\r?\n/)) {
     const space = line.indexOf(' ');
@@ -95,8 +95,8 @@ function linesOf(log: string): readonly Line[] {
 }
 
 /** An error that a process prints past its logger can take several lines. A stack trace or a usage text ends it. */
-function withContinuations(lines: readonly Line[]): readonly Line[] {
-  const joined: Line[] = [];
+function withContinuations(lines: readonly ExcerptLine[]): readonly ExcerptLine[] {
+  const joined: ExcerptLine[] = [];
   let left = 0;
   for (const line of lines) {
     const previous = joined.at(-1);
@@ -114,7 +114,7 @@ function withContinuations(lines: readonly Line[]): readonly Line[] {
 }
 
 /** Other fields can hold arguments, keys and values. */
-function fromJson(raw: string): Pick<Line, 'words' | 'level'> | undefined {
+function fromJson(raw: string): Pick<ExcerptLine, 'words' | 'level'> | undefined {
   if (!raw.startsWith('{')) return undefined;
   const entry = parsed(raw);
   const first = (...keys: readonly string[]) =>
@@ -138,7 +138,7 @@ function parsed(json: string): ReadonlyMap<string, unknown> {
 const levelInText =
   /^(?:\S{1,40}\s+){0,4}?(?:\[([A-Za-z]{3,7})\]|level=([a-z]{3,7})|([A-Z]{3,7})|(?<=\t)([a-z]{4,6})(?=\t)):?\s+(?:==> )?/;
 
-function fromText(raw: string): Pick<Line, 'words' | 'level'> {
+function fromText(raw: string): Pick<ExcerptLine, 'words' | 'level'> {
   const [prefix = '', ...names] = levelInText.exec(raw) ?? [];
   const level = levelNamed(names.find(Boolean) ?? '');
   return { words: level === undefined ? raw : raw.slice(prefix.length), level };

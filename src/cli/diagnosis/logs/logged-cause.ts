@@ -23,10 +23,10 @@ export interface Surroundings {
   /** Its members follow a leader, wherever that runs. */
   readonly hasLeader: boolean;
   /** The desired pods of the store. */
-  readonly pods: readonly Peer[];
+  readonly pods: readonly LoggedPeer[];
 }
 
-export interface Peer {
+export interface LoggedPeer {
   readonly name: string;
   readonly ip: string | undefined;
   /** When the store's container started, in wall time. Undefined unless it runs. */

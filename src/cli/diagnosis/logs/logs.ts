@@ -4,7 +4,7 @@ import { isQuotedByRule } from '../../../stores/common/log.ts';
 import { found, inNameOrder, merged } from '../findings.ts';
 import { responds } from '../members.ts';
 import { isHealthy } from '../report.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { Subject } from '../subject.ts';
 import { optionalRead } from '../unread.ts';
 import { withLogAdvice } from './advice.ts';
@@ -28,7 +28,7 @@ interface ReadLog extends PodLog {
 }
 
 /** Sends no request for a healthy store. */
-export async function checkLogs(diagnosis: Diagnosis, subject: Subject): Promise<Diagnosis> {
+export async function checkLogs(diagnosis: DraftReport, subject: Subject): Promise<DraftReport> {
   if (isHealthy(diagnosis)) return diagnosis;
   const { snapshot, settings, via } = subject;
   const { members, findings, namespace } = diagnosis;
@@ -58,7 +58,7 @@ export async function checkLogs(diagnosis: Diagnosis, subject: Subject): Promise
 }
 
 /** A rule quotes its line already, and knows which parts of it are safe to show. */
-function addsSomething({ run, excerpt, causes, unread }: ReadLog, { store }: Diagnosis): boolean {
+function addsSomething({ run, excerpt, causes, unread }: ReadLog, { store }: DraftReport): boolean {
   if (unread.length > 0) return false;
   if (!excerpt) return run.exit !== undefined;
   if (causes.length === 0) return true;
@@ -70,7 +70,7 @@ function addsSomething({ run, excerpt, causes, unread }: ReadLog, { store }: Dia
 async function readLog(
   pod: string,
   run: ContainerRun,
-  { diagnosis, subject, around }: { diagnosis: Diagnosis; subject: Subject; around: Surroundings },
+  { diagnosis, subject, around }: { diagnosis: DraftReport; subject: Subject; around: Surroundings },
 ): Promise<ReadLog> {
   const { session, snapshot, inspection } = subject;
   const { log, isPrevious, exit, isOfStore } = run;

@@ -5,7 +5,7 @@ import { dataPolicyOf } from '../../../membership/data/policies.ts';
 import { setNameOf } from '../../../membership/diagnose/pods/not-running.ts';
 import type { LogCause } from '../../../stores/common/log.ts';
 import { drivers } from '../../../stores/drivers.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { ContainerRun } from './containers.ts';
 
 /** The pods with one cause, and the first of them. */
@@ -13,7 +13,7 @@ interface Affected {
   readonly pods: readonly string[];
   readonly pod: string;
   readonly run: ContainerRun;
-  readonly diagnosis: Diagnosis;
+  readonly diagnosis: DraftReport;
 }
 
 interface Remedy {

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../api/advice/finding.ts';
 import { joinWindow } from '../../../membership/assess/non-members.ts';
 import { isCause } from '../findings.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { Peer } from './peers.ts';
 
 /** These causes say only what is the case. Any other, also one that is added later, is better than a guess at the network. */
@@ -35,7 +35,7 @@ export function showsLostPeer({ cause }: Finding): boolean {
 }
 
 /** The findings that name a cause, and not only a symptom. */
-export function explanations({ members, findings }: Diagnosis): readonly Finding[] {
+export function explanations({ members, findings }: DraftReport): readonly Finding[] {
   const hasLeader = members.some(({ role }) => role === 'leader');
   return findings.filter(
     (finding) => isCause(finding) && !symptoms.has(finding.cause) && !(hasLeader && failedJoins.has(finding.cause)),
@@ -43,7 +43,7 @@ export function explanations({ members, findings }: Diagnosis): readonly Finding
 }
 
 /** The pods that log a lost peer, or have run for a while outside the cluster without a known cause. */
-export function cutOffPods(diagnosis: Diagnosis, pods: readonly Peer[], now: number): ReadonlySet<string> {
+export function cutOffPods(diagnosis: DraftReport, pods: readonly Peer[], now: number): ReadonlySet<string> {
   const { members, findings, staleness, quorum = Math.floor(pods.length / 2) + 1 } = diagnosis;
   const hasLeader = members.some(({ role }) => role === 'leader');
   const logged = findings.filter(showsLostPeer);

@@ -4,7 +4,7 @@ import { sentences } from '../../../api/advice/text.ts';
 import { found } from '../findings.ts';
 import type { Subject } from '../subject.ts';
 import { isHealthy } from '../report.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import { cutOffPods, showsLostPeer } from './cut-off.ts';
 import { peersOf } from './peers.ts';
 import { checkPolicies } from './policies.ts';
@@ -17,7 +17,7 @@ const doubt = 'Live members reach each other all the same, so it is not enforced
  * Changes no verdict. A fault is the cause only of pods that nothing else explains, and otherwise a remark, so the report must
  * already have what the logs show.
  */
-export async function checkNetwork(diagnosis: Diagnosis, { session, snapshot }: Subject): Promise<Diagnosis> {
+export async function checkNetwork(diagnosis: DraftReport, { session, snapshot }: Subject): Promise<DraftReport> {
   const { api, clock } = session;
   const peers = peersOf(diagnosis, snapshot);
   if (isHealthy(diagnosis) || peers.pods.length === 0) return diagnosis;

@@ -6,7 +6,7 @@ import { unpackLabels } from '../../../controller/cache/labels.ts';
 import type { CachedSet } from '../../../controller/cache/projections.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import type { Pod, Snapshot } from '../../kube/snapshot.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 
 /** The pods of a store that have to reach each other. */
 export interface Peers {
@@ -25,7 +25,7 @@ export interface Peer extends Omit<Pod, 'labels'> {
 }
 
 /** Something in a Service or a policy that keeps peers apart. */
-export interface Fault {
+export interface NetworkFault {
   readonly cause: Cause;
   readonly state: string;
   readonly step: Step;
@@ -38,12 +38,12 @@ export interface Fault {
 }
 
 export interface Checked {
-  readonly faults: readonly Fault[];
+  readonly faults: readonly NetworkFault[];
   readonly remarks: readonly Finding[];
 }
 
 /** Leaves out a StatefulSet that has no member while others do, such as that of Arc's compactor. */
-export function peersOf({ namespace, store, members }: Diagnosis, snapshot: Snapshot): Peers {
+export function peersOf({ namespace, store, members }: DraftReport, snapshot: Snapshot): Peers {
   const isMember = (name: string) => members.some(({ pod }) => pod === name);
   const hasLeader = members.some(({ role }) => role === 'leader');
   const all = [...snapshot.sets.values()];

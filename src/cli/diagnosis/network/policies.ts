@@ -10,7 +10,7 @@ import { found } from '../findings.ts';
 import { optionalRead } from '../unread.ts';
 import { peerPortsOf } from './peer-ports.ts';
 import { selectorOf } from './peers.ts';
-import type { Checked, Fault, Peer, Peers } from './peers.ts';
+import type { Checked, NetworkFault, Peer, Peers } from './peers.ts';
 import { allows, allowsDns, isolating, selects } from './policy-rules.ts';
 import type { Direction } from './policy-rules.ts';
 import type { NameUse } from './service-names.ts';
@@ -70,7 +70,7 @@ async function blocksOf(pod: Peer, peers: Peers, policies: readonly k8s.NetworkP
   return lacksDns ? [...blocks, { pod, direction: 'Egress', port: 'DNS' } satisfies Block] : blocks;
 }
 
-function faultOf(blocks: readonly Block[], policies: readonly k8s.NetworkPolicy[], peers: Peers): Fault {
+function faultOf(blocks: readonly Block[], policies: readonly k8s.NetworkPolicy[], peers: Peers): NetworkFault {
   const blocked = [...new Set(blocks.map(({ pod }) => pod.name))];
   const toPeers = blocks.filter(({ port }) => port !== 'DNS');
   const directions = [...new Set(toPeers.map(({ direction }) => direction.toLowerCase()))].join(' or ');

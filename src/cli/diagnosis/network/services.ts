@@ -8,7 +8,7 @@ import { at } from '../../kube/api.ts';
 import type { Api } from '../../kube/api.ts';
 import { optionalRead } from '../unread.ts';
 import { selectorOf } from './peers.ts';
-import type { Checked, Fault, Peer, Peers } from './peers.ts';
+import type { Checked, NetworkFault, Peer, Peers } from './peers.ts';
 import type { NameUse } from './service-names.ts';
 
 /** A Service that gives these pods their DNS names. */
@@ -40,7 +40,7 @@ export async function checkServices(api: Api, { namespace, pods }: Peers, use: N
   return { faults: all.flatMap(({ faults }) => faults), remarks: all.flatMap(({ remarks }) => remarks) };
 }
 
-function missing({ names, pods }: Governed): Fault {
+function missing({ names, pods }: Governed): NetworkFault {
   const selector = selectorOf(pods);
   const fix = selector
     ? step(
@@ -52,12 +52,12 @@ function missing({ names, pods }: Governed): Fault {
   return { cause: 'ServiceMissing', state, step: fix, blocked: namesOf(pods), isSure: true };
 }
 
-function faultsOf(service: k8s.Service, governed: Governed): readonly Fault[] {
+function faultsOf(service: k8s.Service, governed: Governed): readonly NetworkFault[] {
   return [missedPods, hiddenPods, notHeadless].flatMap((check) => check(service, governed) ?? []);
 }
 
 /** Without a selector, something else manages the endpoints. */
-function missedPods(service: k8s.Service, { names, pods }: Governed): Fault | undefined {
+function missedPods(service: k8s.Service, { names, pods }: Governed): NetworkFault | undefined {
   const matchLabels = at(service, 'spec', 'selector');
   const blocked = namesOf(pods.filter(({ labels }) => !matchesSelector({ matchLabels }, labels)));
   if (blocked.length === 0) return undefined;
@@ -72,7 +72,7 @@ function missedPods(service: k8s.Service, { names, pods }: Governed): Fault | un
   return { cause: 'ServiceMissesPods', state, step: fix, blocked, isSure: true };
 }
 
-function hiddenPods(service: k8s.Service, { names, pods }: Governed): Fault | undefined {
+function hiddenPods(service: k8s.Service, { names, pods }: Governed): NetworkFault | undefined {
   const { selector, publishNotReadyAddresses } = at(service, 'spec') ?? {};
   const blocked = namesOf(pods.filter(({ ready, ip }) => !ready && ip !== null));
   if (!selector || publishNotReadyAddresses === true || blocked.length === 0) return undefined;
@@ -89,7 +89,7 @@ function hiddenPods(service: k8s.Service, { names, pods }: Governed): Fault | un
 }
 
 /** CoreDNS resolves the pods of any Service, although Kubernetes promises that only for a headless one. */
-function notHeadless(service: k8s.Service, { names, pods }: Governed): Fault | undefined {
+function notHeadless(service: k8s.Service, { names, pods }: Governed): NetworkFault | undefined {
   if (at(service, 'spec', 'clusterIP') === 'None') return undefined;
   return {
     cause: 'ServiceNotHeadless',

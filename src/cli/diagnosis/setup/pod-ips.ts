@@ -4,7 +4,7 @@ import { step } from '../../../api/advice/step.ts';
 import { sentences } from '../../../api/advice/text.ts';
 import { at, listAt, textAt } from '../../kube/api.ts';
 import { found } from '../findings.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { ServerPod } from '../../kube/server-pods.ts';
 
 const variables = ['VAULT_CLUSTER_ADDR', 'BAO_CLUSTER_ADDR'];
@@ -12,7 +12,7 @@ const guide = 'docs/stores/vault.md#members-with-ip-addresses';
 
 /** Only while every voter responds and none leads. No node shows the Raft addresses then, so the step has a condition. */
 export function podIpFindings(
-  { findings, members, namespace }: Diagnosis,
+  { findings, members, namespace }: DraftReport,
   pods: readonly ServerPod[],
 ): readonly Finding[] {
   const variable = variables.find((name) => pods.length > 0 && pods.every((pod) => holdsPodIp(name, pod)));

@@ -1,12 +1,12 @@
 /** Faults that the pods' own spec shows. */
 import { ranked } from '../../../api/advice/ranking.ts';
-import type { Diagnosis } from '../report.ts';
+import type { DraftReport } from '../report.ts';
 import type { Subject } from '../subject.ts';
 import { podIpFindings } from './pod-ips.ts';
 import { serverPods } from '../../kube/server-pods.ts';
 import { unmountedPvcFindings } from './unmounted-pvcs.ts';
 
-export async function checkSetup(diagnosis: Diagnosis, subject: Subject): Promise<Diagnosis> {
+export async function checkSetup(diagnosis: DraftReport, subject: Subject): Promise<DraftReport> {
   const pods = serverPods(diagnosis.store, subject.snapshot);
   const unmounted = await unmountedPvcFindings(diagnosis.store, pods, subject);
   const headline = { verdict: 'findings', text: 'The data is not on the PVCs.' } as const;

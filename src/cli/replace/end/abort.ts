@@ -20,7 +20,7 @@ import type { Session } from '../../kube/session.ts';
 import { retryConflicts } from '../../operation/conflicts.ts';
 import { OperationLease } from '../../operation/lease.ts';
 import { findPod, holdFinalizer, isHeld, setHold } from '../hold.ts';
-import { readRecords } from '../record.ts';
+import { readReplacementRecords } from '../record.ts';
 import type { ReplacementRecord } from '../record.ts';
 import { Journal } from '../journal.ts';
 import { restorePolicy } from './kept-volumes.ts';
@@ -45,10 +45,10 @@ export async function abort(session: Session, name: string): Promise<Aborted> {
   if (!object || object.metadata.deletionTimestamp !== undefined)
     return isPodHeld ? releaseUndesired(session, name, undefined) : nothing;
   const lease = new OperationLease(session, projectSet(object));
-  if (!isPodHeld && !(await readRecords([lease])).some((record) => record.pod === name)) return nothing;
+  if (!isPodHeld && !(await readReplacementRecords([lease])).some((record) => record.pod === name)) return nothing;
 
   const hadHolder = await lease.seize();
-  const journal = new Journal([lease], await readRecords([lease]));
+  const journal = new Journal([lease], await readReplacementRecords([lease]));
   const result = await undo(session, lease.set, name, journal.records.get(name));
   // A request of that run may still reach the store, so the next one waits until the Lease expires.
   const isInDoubt = hadHolder && [...journal.records.values()].some(mayHaveChangedMembers);

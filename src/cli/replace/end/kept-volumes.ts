@@ -4,7 +4,7 @@ import { step } from '../../../api/advice/step.ts';
 import { sentences } from '../../../api/advice/text.ts';
 import type * as k8s from '../../../kube/models.ts';
 import { persistentVolumeClaims, persistentVolumes } from '../../../kube/resource.ts';
-import { Refusal } from '../../io/outcome.ts';
+import { RefusedError } from '../../io/outcome.ts';
 import { Forbidden } from '../../kube/api.ts';
 import type { Api } from '../../kube/api.ts';
 import { isSameStorage } from '../read/same-storage.ts';
@@ -54,7 +54,7 @@ export async function readOldVolumes(api: Api, records: readonly ReplacementReco
   return Promise.all(reads);
 }
 
-/** Throws `Refusal` if the pod is back on its old storage, so that nothing was replaced. */
+/** Throws `RefusedError` if the pod is back on its old storage, so that nothing was replaced. */
 export async function requireNewStorage(api: Api, record: ReplacementRecord): Promise<void> {
   for (const name of record.volumes) {
     const old = await readOldVolume(api, name, record).catch((error: unknown) => {
@@ -69,7 +69,7 @@ export async function requireNewStorage(api: Api, record: ReplacementRecord): Pr
 }
 
 /** Another run would find the same. */
-export class StorageReused extends Refusal {}
+export class StorageReused extends RefusedError {}
 
 async function readOldVolume(api: Api, name: string, record: ReplacementRecord): Promise<OldVolume> {
   const object = await api.find(persistentVolumes, { name });

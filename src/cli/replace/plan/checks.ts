@@ -25,9 +25,9 @@ import { conditionOf } from '../../diagnosis/report.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
 import { possiblyRemoved } from '../read/removed-pods.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
-export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> = [
+export const replacementChecks: CheckTable<PodToReplace, RolloutContext, Objection> = [
   ['quorumVerified', quorumVerified],
   ['operatorAgrees', operatorAgrees],
   ['storeSupported', storeSupported],
@@ -40,7 +40,7 @@ export const replacementChecks: CheckTable<Subject, RolloutContext, Objection> =
 ];
 
 /** The store as the stop rule sees it, with only this pod still to be restarted. */
-export function rolloutOf({ cluster, pod, inspection, operator }: Subject): RolloutContext {
+export function rolloutOf({ cluster, pod, inspection, operator }: PodToReplace): RolloutContext {
   // `dataEvidence` decides about these, and no plan is made without it.
   const removed = possiblyRemoved(cluster);
   const restart = { scope: [pod.name], selected: new Set([pod.uid]), nonMembers: nonMemberPods(cluster), removed };
@@ -48,7 +48,7 @@ export function rolloutOf({ cluster, pod, inspection, operator }: Subject): Roll
 }
 
 function quorumVerified(
-  { pod, cluster, inspection }: Subject,
+  { pod, cluster, inspection }: PodToReplace,
   { context: { state }, desiredBudget }: RolloutContext,
 ): Objection | undefined {
   if (desiredBudget !== undefined) return undefined;
@@ -62,7 +62,7 @@ function quorumVerified(
 }
 
 /** Only the operator knows the cluster's history. Empty pods that formed a new cluster look healthy in a single query. */
-function operatorAgrees({ raftCluster, pod: { namespace } }: Subject): Objection | undefined {
+function operatorAgrees({ raftCluster, pod: { namespace } }: PodToReplace): Objection | undefined {
   const health = raftCluster && conditionOf(raftCluster.status, 'QuorumHealthy');
   if (!raftCluster || health?.status === 'True') return undefined;
   const cause = health ? quoteCondition(health, { ...raftCluster, namespace }) : 'It has no status yet.';
@@ -70,12 +70,12 @@ function operatorAgrees({ raftCluster, pod: { namespace } }: Subject): Objection
   return health?.status === 'False' ? unsafe(message) : unverified(message);
 }
 
-function storeSupported(_: Subject, { context }: RolloutContext): Objection | undefined {
+function storeSupported(_: PodToReplace, { context }: RolloutContext): Objection | undefined {
   const cause = unsupportedIn(context.raft);
   return cause === undefined ? undefined : unverified(cause);
 }
 
-function memberKnown({ pod, members }: Subject, { assessments, context }: RolloutContext): Objection | undefined {
+function memberKnown({ pod, members }: PodToReplace, { assessments, context }: RolloutContext): Objection | undefined {
   if (members.length > 1)
     return unsafe(
       `Pod ${pod.name} has several members: ${someOf(members.map(labelOf))}. Remove the left-over one first.`,
@@ -91,12 +91,15 @@ function memberKnown({ pod, members }: Subject, { assessments, context }: Rollou
   );
 }
 
-function volumesKnown({ volumes: { problem } }: Subject): Objection | undefined {
+function volumesKnown({ volumes: { problem } }: PodToReplace): Objection | undefined {
   return problem === undefined ? undefined : unverified(problem);
 }
 
 /** A non-voter may be replaced during a membership change, because that change may be waiting for its pod. */
-function nothingElseChanges({ operator, members, isLive }: Subject, rolling: RolloutContext): Objection | undefined {
+function nothingElseChanges(
+  { operator, members, isLive }: PodToReplace,
+  rolling: RolloutContext,
+): Objection | undefined {
   if (operator?.isChanging === true && members.some(({ suffrage }) => suffrage === 'Voter'))
     return unsafe(
       operator.stall ?? `The operator is changing the members of RaftCluster ${operator.name}. Wait for that.`,
@@ -113,7 +116,7 @@ function nothingElseChanges({ operator, members, isLive }: Subject, rolling: Rol
 }
 
 /** A forced deletion does not stop a process, which would then share its identity with the new pod. */
-function oldProcessStops(subject: Subject, { context }: RolloutContext): Objection | undefined {
+function oldProcessStops(subject: PodToReplace, { context }: RolloutContext): Objection | undefined {
   const { pod, members, isStranded, isHeld, isLive } = subject;
   if (!isStranded)
     return pod.terminating && !isHeld
@@ -125,7 +128,7 @@ function oldProcessStops(subject: Subject, { context }: RolloutContext): Objecti
   return unsafe(`Kubernetes cannot stop pod ${pod.name}, and the store still hears from it. Power its node off first.`);
 }
 
-function podMayStop(subject: Subject, rolling: RolloutContext): Objection | undefined {
+function podMayStop(subject: PodToReplace, rolling: RolloutContext): Objection | undefined {
   const { workload, pod, staysStopped, isLive, request } = subject;
   // The order in which Kubernetes creates pods matters only once this one is released.
   const set = staysStopped === true ? { ...workload.set, isParallel: true } : workload.set;
@@ -136,7 +139,7 @@ function podMayStop(subject: Subject, rolling: RolloutContext): Objection | unde
 }
 
 /** The rule lets a stopped pod go beside other failures. One that we have stopped may still be needed, and can return. */
-function othersStayed({ pod, wasStopped, volumes }: Subject, rolling: RolloutContext): Objection | undefined {
+function othersStayed({ pod, wasStopped, volumes }: PodToReplace, rolling: RolloutContext): Objection | undefined {
   if (!wasStopped || volumes.data.every(({ isDeleting }) => isDeleting)) return undefined;
   const { context, assessments } = rolling;
   const lagging = dataPolicyOf(context).laggingVoters(context);
@@ -153,7 +156,7 @@ function othersStayed({ pod, wasStopped, volumes }: Subject, rolling: RolloutCon
 }
 
 /** What may exist only on the pod's volume. */
-export function dataRisks({ cluster: { context }, pod, workload, members }: Subject): readonly StopRisk[] {
+export function dataOnlyOnVolume({ cluster: { context }, pod, workload, members }: PodToReplace): readonly StopRisk[] {
   const { withoutData }: Store = stores[workload.type];
   const keepsNoData =
     withoutData !== undefined && workload.container.variable(withoutData.variable) === withoutData.value;

@@ -2,14 +2,14 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import { text } from '../../../api/advice/text.ts';
-import { Refusal } from '../../io/outcome.ts';
+import { RefusedError } from '../../io/outcome.ts';
 import type { Api } from '../../kube/api.ts';
 import type { OperationLease } from '../../operation/lease.ts';
 import { findPod } from '../hold.ts';
 import { lossRefusal } from './plan.ts';
-import type { Plan } from './plan.ts';
-import type { Subject } from '../read/subject.ts';
-import { readRecords } from '../record.ts';
+import type { ReplacementPlan } from './plan.ts';
+import type { PodToReplace } from '../read/subject.ts';
+import { readReplacementRecords } from '../record.ts';
 import type { ReplacementRecord } from '../record.ts';
 
 export interface Consent {
@@ -19,14 +19,16 @@ export interface Consent {
 
 export function requireConsent(
   consent: Consent | undefined,
-  { pod, isStranded }: Subject,
-  plan: Plan | undefined,
+  { pod, isStranded }: PodToReplace,
+  plan: ReplacementPlan | undefined,
 ): void {
   const losses = [...(plan?.losses ?? []), ...(plan?.unkept ?? [])];
   if (losses.some((loss) => consent?.losses.includes(loss) !== true))
-    throw new Refusal(text`The confirmed plan for pod ${pod.name} did not accept all of this. ${lossRefusal(losses)}`);
+    throw new RefusedError(
+      text`The confirmed plan for pod ${pod.name} did not accept all of this. ${lossRefusal(losses)}`,
+    );
   if (isStranded && consent?.isForced !== true)
-    throw new Refusal(`The node of ${pod.name} does not respond, and the confirmed plan force-deletes no pod.`);
+    throw new RefusedError(`The node of ${pod.name} does not respond, and the confirmed plan force-deletes no pod.`);
 }
 
 /** What the plan was made for. */
@@ -40,9 +42,9 @@ export interface Basis {
 
 /** Another run may have started, or finished, while the prompt was open. Its pods must not be replaced twice. */
 export async function requireSameBasis(api: Api, leases: readonly OperationLease[], basis: Basis): Promise<void> {
-  if (!isDeepStrictEqual(await readRecords(leases), basis.records))
-    throw new Refusal('Another replacement ran after the plan was made. Nothing was changed.');
+  if (!isDeepStrictEqual(await readReplacementRecords(leases), basis.records))
+    throw new RefusedError('Another replacement ran after the plan was made. Nothing was changed.');
   for (const { name, uid } of basis.pods)
     if ((await findPod(api, basis.namespace, name))?.metadata.uid !== uid)
-      throw new Refusal(`Pod ${name} was deleted after the plan was made. Nothing was changed.`);
+      throw new RefusedError(`Pod ${name} was deleted after the plan was made. Nothing was changed.`);
 }

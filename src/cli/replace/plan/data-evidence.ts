@@ -2,8 +2,8 @@
 import { sentences } from '../../../api/advice/text.ts';
 import { counted, someOf } from '../../../api/text.ts';
 import { omittedPods, possiblyRemoved, removalEvidence, votingPods } from '../read/removed-pods.ts';
-import type { RemovalEvidence } from '../read/removed-pods.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PastRemovalEvidence } from '../read/removed-pods.ts';
+import type { PodToReplace } from '../read/subject.ts';
 import { requestStep } from '../request.ts';
 import { unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
@@ -13,10 +13,10 @@ export type DataEvidence =
   | { readonly kind: 'member' }
   /** It does not, but most pods are its members. */
   | { readonly kind: 'majority' }
-  | (RemovalEvidence & { readonly omitted: readonly string[] });
+  | (PastRemovalEvidence & { readonly omitted: readonly string[] });
 
 /** For a subject that has passed `replacementChecks`. */
-export function dataEvidence(subject: Subject): DataEvidence | Objection {
+export function dataEvidence(subject: PodToReplace): DataEvidence | Objection {
   const { cluster, pod, members, record, raftCluster, request } = subject;
   const wasMember = record?.podUid === pod.uid && (record.member !== undefined || record.wasLive);
   const omitted = omittedPods(cluster).filter((name) => name !== pod.name || !wasMember);
@@ -37,7 +37,7 @@ export function dataEvidence(subject: Subject): DataEvidence | Objection {
   );
 }
 
-export function describeData(evidence: DataEvidence, subject: Subject, isLossy: boolean): string {
+export function describeData(evidence: DataEvidence, subject: PodToReplace, isLossy: boolean): string {
   const others = otherVoters(subject);
   const live = `${counted(others, 'other voter')} ${others === 1 ? 'is' : 'are'} live (quorum: ${subject.cluster.context.raft.quorum})`;
   if (evidence.kind === 'member') return isLossy ? `${live}.` : `${live}, with all committed data.`;
@@ -49,6 +49,6 @@ export function describeData(evidence: DataEvidence, subject: Subject, isLossy: 
     : `${live}. Not verified: you state that the cluster has your data without ${omitted} (--others-have-data).`;
 }
 
-function otherVoters({ cluster, members }: Subject): number {
+function otherVoters({ cluster, members }: PodToReplace): number {
   return cluster.context.raft.liveVoters.filter((id) => members.every((member) => member.id !== id)).length;
 }

@@ -3,20 +3,20 @@ import { evidence, text } from '../../../api/advice/text.ts';
 import { allowDeletionKey } from '../../../api/deletion-guard.ts';
 import { KubeError } from '../../../kube/kube-error.ts';
 import { persistentVolumeClaims, persistentVolumes, pods } from '../../../kube/resource.ts';
-import { Refusal } from '../../io/outcome.ts';
+import { RefusedError } from '../../io/outcome.ts';
 import { describePermission, Forbidden } from '../../kube/api.ts';
 import type { Api, DryRun } from '../../kube/api.ts';
 import { isGuardDenial } from '../../operation/guarded-deletion.ts';
 import { holdFinalizer } from '../hold.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
-/** Returns what could not be checked. Throws `Refusal` if the API server would refuse a write. */
-export async function sendDryRuns(api: Api, subject: Subject): Promise<readonly string[]> {
+/** Returns what could not be checked. Throws `RefusedError` if the API server would refuse a write. */
+export async function sendDryRuns(api: Api, subject: PodToReplace): Promise<readonly string[]> {
   const gaps = await Promise.all(writesFor(subject).map(async (write) => send(api, write)));
   return [...new Set(gaps)].filter((gap) => gap !== undefined).map((gap) => `Not checked: ${gap}`);
 }
 
-function writesFor({ pod: { namespace, name, terminating }, object, volumes }: Subject): readonly DryRun[] {
+function writesFor({ pod: { namespace, name, terminating }, object, volumes }: PodToReplace): readonly DryRun[] {
   const finalizers = [...(object.metadata.finalizers ?? []), holdFinalizer];
   const writes: DryRun[] = [{ verb: 'delete', resource: pods, namespace, name }];
   if (!terminating) writes.push({ verb: 'patch', resource: pods, namespace, name, body: { metadata: { finalizers } } });
@@ -48,7 +48,9 @@ async function send(api: Api, write: DryRun): Promise<string | undefined> {
     if (!isDenial(error)) throw error;
     if (error.message.includes('exceeded quota')) return 'the storage quota, which still counts the old PVC.';
     const cause = evidence('the API server', error.message);
-    throw new Refusal(text`Nothing was changed, because a dry run failed: ${describePermission(permission)}. ${cause}`);
+    throw new RefusedError(
+      text`Nothing was changed, because a dry run failed: ${describePermission(permission)}. ${cause}`,
+    );
   }
 }
 

@@ -13,13 +13,13 @@ import { isDesired } from '../../../membership/model/observation.ts';
 import type { SetFacts } from '../../../membership/model/observation.ts';
 import { peerUrlOf } from '../../../membership/model/peer-address.ts';
 import { restoresSnapshots } from '../../../stores/etcd/bitnami.ts';
-import type { Operator } from '../../operation/operator-facts.ts';
+import type { ManagingOperator } from '../../operation/operator-facts.ts';
 import { vouchedJoin } from './join-evidence.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { JoinEvidence, Objection, Procedure } from './procedure.ts';
 import { inOrder, requestStep } from '../request.ts';
 import type { Request } from '../request.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
 const peerListEdits =
   'The peer list must name exactly the members and the next pod, so the command stops for each edit of that list.';
@@ -28,7 +28,7 @@ const snapshotWarning =
   'With disasterRecovery, a pod that restarts while too few others are healthy replaces its data with a snapshot. ' +
   'That includes this pod, if it is released because another voter fails. Take a snapshot first.';
 
-export function etcdProcedure(subject: Subject): Procedure | Objection {
+export function etcdProcedure(subject: PodToReplace): Procedure | Objection {
   const { pod, members, workload, cluster, record, request, isLive } = subject;
   const hasFixedPeers = workload.set.startup?.kind === 'joinsFixedPeers';
   // A member that was added and never started is the pod's next one. But a start script adds its own voter, and Bitnami's
@@ -62,11 +62,11 @@ export function etcdProcedure(subject: Subject): Procedure | Objection {
 }
 
 /** Without a start script, the pod joins as a learner, which does not count towards quorum while it starts. */
-export function managesLearner(set: SetFacts, operator: Operator | undefined): boolean {
+export function managesLearner(set: SetFacts, operator: ManagingOperator | undefined): boolean {
   return set.startup?.kind === 'joinsFixedPeers' && operator?.addsMembersOf !== set.name;
 }
 
-function joinEvidence(subject: Subject): JoinEvidence | Objection {
+function joinEvidence(subject: PodToReplace): JoinEvidence | Objection {
   const { workload, ordinal, pod, cluster } = subject;
   const problem = templateProblem(workload.set, ordinal, cluster.context);
   if (problem !== undefined) return unsafe(explain(problem, cluster));
@@ -79,7 +79,7 @@ function joinEvidence(subject: Subject): JoinEvidence | Objection {
   return vouchedJoin(subject, restoresSnapshots(workload.container.spec) ? `${snapshotWarning} ${check}` : check);
 }
 
-function scriptWarnings({ workload, cluster, members }: Subject): readonly string[] {
+function scriptWarnings({ workload, cluster, members }: PodToReplace): readonly string[] {
   const others = cluster.context.raft.voters.filter((id) => members.every((member) => member.id !== id));
   return [
     others.length === 1 && secondVoterWarning(workload.set),
@@ -87,7 +87,7 @@ function scriptWarnings({ workload, cluster, members }: Subject): readonly strin
   ].filter((warning) => warning !== false);
 }
 
-function oldTemplateObjection({ workload: { set }, ordinal, pod }: Subject): Objection | undefined {
+function oldTemplateObjection({ workload: { set }, ordinal, pod }: PodToReplace): Objection | undefined {
   // Without a `rollingUpdate` block, Kubernetes recreates pods from the old template until the rollout reaches them.
   const keepsTemplate =
     set.strategy !== 'OnDelete' && (ordinal < set.start + set.partition || set.isUnpartitioned === true);
@@ -99,7 +99,10 @@ function oldTemplateObjection({ workload: { set }, ordinal, pod }: Subject): Obj
 }
 
 /** A new member would copy the fault of another one, so the only alarm that is allowed is this member's own corruption. */
-function alarmObjection(member: string | undefined, { cluster: { context }, pod }: Subject): Objection | undefined {
+function alarmObjection(
+  member: string | undefined,
+  { cluster: { context }, pod }: PodToReplace,
+): Objection | undefined {
   const alarms = context.state.leader?.view.alarms;
   if (alarms === undefined) return undefined;
   const isOwn = alarms.every(

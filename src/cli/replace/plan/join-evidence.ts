@@ -1,13 +1,13 @@
 /** The claim that the empty pod joins the cluster instead of starting a second one. */
 import { sentences } from '../../../api/advice/text.ts';
 import { scriptVariable } from '../../../api/stores.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 import { requestStep } from '../request.ts';
 import { unverified } from './procedure.ts';
 import type { JoinEvidence, Objection } from './procedure.ts';
 
 /** For a pod template that is no evidence. `check` says what the user has to confirm. */
-export function vouchedJoin({ request, pod }: Subject, check: string): JoinEvidence | Objection {
+export function vouchedJoin({ request, pod }: PodToReplace, check: string): JoinEvidence | Objection {
   if (request.scriptJoins) return { kind: 'vouched' };
   return unverified(
     sentences(

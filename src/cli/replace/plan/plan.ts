@@ -10,7 +10,7 @@ import { explain } from '../../../membership/diagnose/advice/explain.ts';
 import { firstFailure } from '../../../membership/model/check.ts';
 import { inTermsOfFlags } from '../../io/arguments.ts';
 import { reaching, viaStatefulSets } from '../../io/steps.ts';
-import { dataRisks, replacementChecks, rolloutOf } from './checks.ts';
+import { dataOnlyOnVolume, replacementChecks, rolloutOf } from './checks.ts';
 import { dataEvidence, describeData } from './data-evidence.ts';
 import type { DataEvidence } from './data-evidence.ts';
 import { describeJoin } from './join-evidence.ts';
@@ -18,9 +18,9 @@ import { unverified } from './procedure.ts';
 import type { Objection, Procedure } from './procedure.ts';
 import { procedures } from './procedures.ts';
 import { volumeNotes } from './volume-notes.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
-export interface Plan {
+export interface ReplacementPlan {
   /** Changes with the pod, its member and what the user has to accept. */
   readonly id: string;
   readonly data: DataEvidence;
@@ -32,7 +32,7 @@ export interface Plan {
   readonly notes: readonly Message[];
 }
 
-export function planFor(subject: Subject): Plan | Objection {
+export function planFor(subject: PodToReplace): ReplacementPlan | Objection {
   const { pod, members, workload, volumes, record, cluster } = subject;
   const data = firstFailure(replacementChecks, subject, rolloutOf(subject)) ?? dataEvidence(subject);
   if ('verdict' in data) return { ...data, message: forUser(data.message, subject) };
@@ -40,7 +40,7 @@ export function planFor(subject: Subject): Plan | Objection {
   if ('verdict' in procedure) return { ...procedure, message: forUser(procedure.message, subject) };
   // A stopped pod cannot list its data.
   const known = subject.wasStopped ? record?.losses : undefined;
-  const risks = known ? [] : dataRisks(subject);
+  const risks = known ? [] : dataOnlyOnVolume(subject);
   const passing = risks.find(({ isLasting }) => !isLasting);
   if (passing) return unverified(forUser(passing.message, subject));
   const losses =
@@ -74,7 +74,7 @@ export function lossRefusal(losses: readonly string[]): Message {
   );
 }
 
-export function forUser(message: Message, { inspection }: Pick<Subject, 'inspection'>): Message {
+export function forUser(message: Message, { inspection }: Pick<PodToReplace, 'inspection'>): Message {
   return reaching(inTermsOfFlags(message), viaStatefulSets(inspection.given));
 }
 
@@ -86,7 +86,7 @@ function describeUncompared(pod: string, streams: readonly string[]): readonly s
   ];
 }
 
-function warnings({ pod, isStranded }: Subject): readonly string[] {
+function warnings({ pod, isStranded }: PodToReplace): readonly string[] {
   return [
     isStranded &&
       `The node of ${pod.name} does not respond, so the pod is force-deleted. Make sure that the node is off.`,

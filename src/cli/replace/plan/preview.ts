@@ -1,16 +1,16 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
-import type { Verdict } from '../../io/outcome.ts';
+import type { CommandOutcome } from '../../io/outcome.ts';
 import { lossRefusal, planFor } from './plan.ts';
 import { unsafe } from './procedure.ts';
 import type { Objection } from './procedure.ts';
 import { requestStep } from '../request.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
 /** The field `replacement` of the JSON and YAML output of `status --replace`. */
 export interface Replacement<Words = string> {
   readonly pod: string;
-  readonly verdict: Verdict;
+  readonly verdict: CommandOutcome;
   readonly summary: string;
   readonly notes: readonly Words[];
   /** What may be lost with the volume. Absent if nothing is, or if something else already forbids the replacement. */
@@ -22,7 +22,11 @@ export interface Replacement<Words = string> {
 }
 
 /** A script gets a command that cannot prompt, runs only this plan, and leaves steps such as unsealing to the script. */
-export function previewOf(subject: Subject, acceptsLosses: boolean, isForScript: boolean): Replacement<Message> {
+export function previewReplacement(
+  subject: PodToReplace,
+  acceptsLosses: boolean,
+  isForScript: boolean,
+): Replacement<Message> {
   const { name: pod, namespace } = subject.pod;
   const plan = planFor(subject);
   if ('verdict' in plan) return refused(pod, plan);

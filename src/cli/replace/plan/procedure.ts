@@ -1,6 +1,6 @@
 import type { Message } from '../../../api/advice/message.ts';
 import type { StartScript } from '../../../membership/model/startup.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
 /** Why a member must not be replaced now. `unknown` if its safety could not be determined. */
 export interface Objection {
@@ -33,7 +33,7 @@ export interface Procedure {
   readonly learner?: string;
 }
 
-export type ProcedureOf = (subject: Subject) => Procedure | Objection;
+export type ProcedureOf = (subject: PodToReplace) => Procedure | Objection;
 
 export function unsafe(message: Message): Objection {
   return { verdict: 'findings', message };

@@ -4,7 +4,7 @@ import { etcdProcedure } from './etcd.ts';
 import { vouchedJoin } from './join-evidence.ts';
 import { unsafe, unverified } from './procedure.ts';
 import type { JoinEvidence, Objection, Procedure, ProcedureOf } from './procedure.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
 const unsealing = 'Unless the empty pod joins and unseals itself, the last lines say how to do that.';
 
@@ -29,7 +29,7 @@ export const procedures: Readonly<Record<StoreType, ProcedureOf>> = {
     ),
 };
 
-function arcProcedure(subject: Subject): Procedure | Objection {
+function arcProcedure(subject: PodToReplace): Procedure | Objection {
   const { workload, pod, inspection } = subject;
   const { set, hints } = workload;
   const { seeds = [] } = set;
@@ -49,18 +49,18 @@ function arcProcedure(subject: Subject): Procedure | Objection {
 }
 
 /** Real servers have only been seen to admit an empty pod after its member was removed. A removed active node can hang. */
-function openBaoProcedure({ members: [old] }: Subject): Procedure {
+function openBaoProcedure({ members: [old] }: PodToReplace): Procedure {
   return { joins: { kind: 'neverBootstraps' }, notes: [unsealing], removal: old?.id };
 }
 
-function rqliteProcedure(subject: Subject): Procedure | Objection {
+function rqliteProcedure(subject: PodToReplace): Procedure | Objection {
   const joins = rqliteJoin(subject);
   return 'verdict' in joins
     ? joins
     : { joins, notes: ['The pod keeps its ID, and copies the database from the leader.'] };
 }
 
-function rqliteJoin(subject: Subject): JoinEvidence | Objection {
+function rqliteJoin(subject: PodToReplace): JoinEvidence | Objection {
   const { workload, pod } = subject;
   const { container } = workload;
   const expected = Number(container.flag('bootstrap-expect') ?? 0);

@@ -10,7 +10,7 @@ import { quorumOf } from '../../../membership/views/quorum.ts';
 import type { StoredCluster } from '../../diagnosis/stored-cluster.ts';
 import type { Request } from '../request.ts';
 
-export type RemovalEvidence =
+export type PastRemovalEvidence =
   /** The operator removed their members, and has verified this leader against the cluster's history. */
   { readonly kind: 'recorded'; readonly raftCluster: string } | { readonly kind: 'vouched' };
 
@@ -19,7 +19,7 @@ export function removalEvidence(
   { context: { state } }: ClusterAssessment,
   raftCluster: StoredCluster | undefined,
   request: Request,
-): RemovalEvidence | undefined {
+): PastRemovalEvidence | undefined {
   const { removals = [], leaderPodUid } = raftCluster?.status ?? {};
   const isCurrent = state.leader !== undefined && state.leader.podUid === leaderPodUid;
   if (

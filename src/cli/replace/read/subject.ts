@@ -17,7 +17,7 @@ import { managesAny, raftClustersNear } from '../../discover/raft-clusters.ts';
 import type { Workload } from '../../discover/workloads.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
 import { withRecordedDifferences } from '../../inspect/lasting-copies.ts';
-import { readPlacement } from '../../inspect/placement.ts';
+import { readGroupPlacement } from '../../inspect/placement.ts';
 import { CommandError } from '../../io/outcome.ts';
 import { at, Forbidden, listAt, textAt } from '../../kube/api.ts';
 import type { Api } from '../../kube/api.ts';
@@ -26,7 +26,7 @@ import type { Pod } from '../../kube/snapshot.ts';
 import { readRaftCluster } from '../../diagnosis/stored-cluster.ts';
 import type { StoredCluster } from '../../diagnosis/stored-cluster.ts';
 import { readOperator } from '../../operation/operator-facts.ts';
-import type { Operator } from '../../operation/operator-facts.ts';
+import type { ManagingOperator } from '../../operation/operator-facts.ts';
 import { findPod, isHeld } from '../hold.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
@@ -34,7 +34,7 @@ import { readVolumes } from './volumes.ts';
 import type { Volumes } from './volumes.ts';
 
 /** The pod to replace, in its store. */
-export interface Subject {
+export interface PodToReplace {
   readonly inspection: Inspection;
   /** With the placement of replica groups, if the store has any. */
   readonly cluster: ClusterAssessment;
@@ -59,7 +59,7 @@ export interface Subject {
   readonly request: Request;
   readonly record: ReplacementRecord | undefined;
   readonly raftCluster: StoredCluster | undefined;
-  readonly operator: Operator | undefined;
+  readonly operator: ManagingOperator | undefined;
 }
 
 /** Throws `CommandError` if the store has no such pod. */
@@ -69,7 +69,7 @@ export async function readSubject(
   name: string,
   request: Request,
   record?: ReplacementRecord,
-): Promise<Subject> {
+): Promise<PodToReplace> {
   const { api, namespace, clock } = session;
   const { snapshot, context } = inspection;
   const workload = workloadOf(name, inspection);
@@ -84,7 +84,7 @@ export async function readSubject(
     readNodeDown(api, textAt(pod.spec, 'nodeName')),
     findRaftCluster(session, inspection),
     readOperator(api, snapshot),
-    readPlacement(session, inspection, { withConsumers: true, withHidden: true }),
+    readGroupPlacement(session, inspection, { withConsumers: true, withHidden: true }),
   ]);
   if (object?.metadata.uid !== pod.uid)
     throw new KubeError('conflict', `Pod ${name} was deleted while it was read. Try again.`, { status: 409 });

@@ -4,32 +4,35 @@ import { labelOf } from '../../../api/text.ts';
 import { pods } from '../../../kube/resource.ts';
 import { labelIn } from '../../../membership/model/identity.ts';
 import type { AdminNode, StoreDriver } from '../../../stores/common/driver.ts';
-import { Refusal } from '../../io/outcome.ts';
+import { RefusedError } from '../../io/outcome.ts';
 import type { Api } from '../../kube/api.ts';
 import { credentialFlag } from '../../operation/first-poll.ts';
 import { deleteGuarded } from '../../operation/guarded-deletion.ts';
 import { maxAge } from '../../operation/pace.ts';
-import type { Poll, Store } from '../../operation/store.ts';
+import type { Poll, StoreConnection } from '../../operation/store.ts';
 import { setHold } from '../hold.ts';
 import { retainVolume } from '../end/kept-volumes.ts';
-import type { Action } from './steps.ts';
+import type { ReplacementWrite } from './steps.ts';
 
 /** `sent` is no proof that a change has taken effect. Only the next poll shows that. `unknown` may take effect later. */
-export interface Outcome {
+export interface WriteOutcome {
   readonly kind: 'sent' | 'failed' | 'unknown';
   readonly message: Message;
 }
 
 export interface Site {
   readonly api: Api;
-  readonly store: Pick<Store, 'onLeader'>;
+  readonly store: Pick<StoreConnection, 'onLeader'>;
   readonly poll: Poll;
   /** The name of the pod that is replaced. */
   readonly pod: string;
 }
 
-/** Sends one write, once. Throws for an error of the API server, and `Refusal` if the store will never accept it. */
-export async function execute(action: Exclude<Action, { kind: 'Record' }>, site: Site): Promise<Outcome> {
+/** Sends one write, once. Throws for an error of the API server, and `RefusedError` if the store will never accept it. */
+export async function execute(
+  action: Exclude<ReplacementWrite, { kind: 'Record' }>,
+  site: Site,
+): Promise<WriteOutcome> {
   const { api, poll, pod } = site;
   const { namespace } = poll.snapshot;
   const memberNamed = (id: string) => labelIn(poll.cluster.context.raft.configuration, id);
@@ -75,7 +78,7 @@ export async function execute(action: Exclude<Action, { kind: 'Record' }>, site:
   }
 }
 
-function sent(message: string): Outcome {
+function sent(message: string): WriteOutcome {
   return { kind: 'sent', message };
 }
 
@@ -87,7 +90,7 @@ async function change(
   { store, poll }: Site,
   success: string,
   send: (node: AdminNode, driver: StoreDriver, mayStillSend: () => boolean) => Promise<Response>,
-): Promise<Outcome> {
+): Promise<WriteOutcome> {
   const response = await store.onLeader(poll, async (node, driver) => send(node, driver, () => poll.age() <= maxAge));
   if (!response) return { kind: 'failed', message: 'The leader has changed.' };
   const { kind } = response;
@@ -100,8 +103,8 @@ async function change(
     : { kind: 'failed', message: text`The leader did not accept a request: ${cause}` };
 }
 
-export function removalRefusal(cause: 'unauthorized' | 'forbidden' | 'unsupported', { cluster }: Poll): Refusal {
-  if (cause === 'unsupported') return new Refusal('This version of the store has no API that removes a member.');
+export function removalRefusal(cause: 'unauthorized' | 'forbidden' | 'unsupported', { cluster }: Poll): RefusedError {
+  if (cause === 'unsupported') return new RefusedError('This version of the store has no API that removes a member.');
   const flag = credentialFlag(cluster.context.settings);
-  return new Refusal(`The credentials may not remove members. Pass ${flag} with credentials that may.`);
+  return new RefusedError(`The credentials may not remove members. Pass ${flag} with credentials that may.`);
 }

@@ -12,7 +12,7 @@ import type { Poll } from '../../operation/store.ts';
 import { blockingVoter, managesLearner } from '../plan/etcd.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
-import type { Action, Wait } from './steps.ts';
+import type { ReplacementWrite, ReplacementWait } from './steps.ts';
 
 export interface Joining {
   readonly poll: Poll;
@@ -33,7 +33,7 @@ export interface NeedsUser {
 }
 
 /** Undefined once the pod is a live member that has caught up. */
-export function nextJoiningStep(joining: Joining): Action | Wait | NeedsUser | undefined {
+export function nextJoiningStep(joining: Joining): ReplacementWrite | ReplacementWait | NeedsUser | undefined {
   const { poll, set, record, request, removed, isOverdue } = joining;
   const { cluster } = poll;
   const { pod, role } = record;

@@ -13,15 +13,15 @@ import { downVoters } from '../plan/etcd.ts';
 import { nextJoiningStep } from './joining.ts';
 import type { NeedsUser } from './joining.ts';
 import { planFor } from '../plan/plan.ts';
-import type { Plan } from '../plan/plan.ts';
+import type { ReplacementPlan } from '../plan/plan.ts';
 import type { Objection } from '../plan/procedure.ts';
 import type { ReplacementRecord } from '../record.ts';
 import { possiblyRemoved, removalEvidence } from '../read/removed-pods.ts';
 import type { Request } from '../request.ts';
-import { nextStep, retire } from './steps.ts';
-import type { Action, Wait } from './steps.ts';
+import { nextWrite, retire } from './steps.ts';
+import type { ReplacementWrite, ReplacementWait } from './steps.ts';
 import { findRaftCluster, hasPod, readSubject, workloadOf } from '../read/subject.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 
 export interface Round {
   readonly session: Session;
@@ -37,9 +37,14 @@ export interface Round {
 export interface Next {
   readonly pod: string;
   /** Undefined once the pod is back. */
-  readonly step: Action | Wait | NeedsUser | ({ readonly kind: 'Objection' } & Objection) | undefined;
+  readonly step:
+    | ReplacementWrite
+    | ReplacementWait
+    | NeedsUser
+    | ({ readonly kind: 'Objection' } & Objection)
+    | undefined;
   /** While the old pod exists. */
-  readonly old?: { readonly subject: Subject; readonly plan?: Plan };
+  readonly old?: { readonly subject: PodToReplace; readonly plan?: ReplacementPlan };
   /** The old pod and its PVCs are gone. */
   readonly isJoining?: true;
 }
@@ -57,7 +62,7 @@ async function ownNext(pod: string, round: Round): Promise<Next> {
     const removed = await readRemovedPods(record, round);
     return { pod, step: nextJoiningStep({ ...round, set, record, removed }), isJoining: true };
   }
-  if (hasPod(pod, inspection)) return planned(pod, round, false, nextStep);
+  if (hasPod(pod, inspection)) return planned(pod, round, false, nextWrite);
   return { pod, step: { kind: 'Wait', message: whyAwaited(pod, poll, true) ?? '' } };
 }
 

@@ -6,22 +6,22 @@ import { podOfMember } from '../../../membership/model/identity.ts';
 import { ordinalIn } from '../../../membership/views/responses.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
-import { CommandError, Refusal } from '../../io/outcome.ts';
+import { CommandError, RefusedError } from '../../io/outcome.ts';
 import { Forbidden } from '../../kube/api.ts';
 import type { Session } from '../../kube/session.ts';
 import { firstPoll } from '../../operation/first-poll.ts';
 import { leasesOf } from '../../operation/lease.ts';
 import type { OperationLease } from '../../operation/lease.ts';
-import { Store } from '../../operation/store.ts';
+import { StoreConnection } from '../../operation/store.ts';
 import type { Poll } from '../../operation/store.ts';
 import type { Basis, Consent } from '../plan/consent.ts';
 import { lossRefusal, planFor } from '../plan/plan.ts';
-import type { Plan } from '../plan/plan.ts';
+import type { ReplacementPlan } from '../plan/plan.ts';
 import type { Objection } from '../plan/procedure.ts';
 import { refusalSummary } from '../plan/preview.ts';
 import { hasPod, readSubject } from '../read/subject.ts';
-import type { Subject } from '../read/subject.ts';
-import { readRecords, recordLifetime } from '../record.ts';
+import type { PodToReplace } from '../read/subject.ts';
+import { readReplacementRecords, recordLifetime } from '../record.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
 import { removalRefusal } from './execute.ts';
@@ -44,14 +44,14 @@ interface Prepared extends PodPlan {
   /** The IDs that `--plan` accepts. */
   readonly ids: readonly string[];
   /** Absent if the old pod does not exist. */
-  readonly subject?: Subject;
+  readonly subject?: PodToReplace;
   readonly objection?: Objection;
   readonly removesMember?: boolean;
 }
 
 export interface Preparation {
   readonly request: Request;
-  readonly store: Store;
+  readonly store: StoreConnection;
   readonly poll: Poll;
   readonly leases: readonly OperationLease[];
   /** Those that still count. */
@@ -72,11 +72,11 @@ export async function prepare(
   request: Request,
   flags: PlanFlags,
 ): Promise<Preparation> {
-  const store = new Store(session, first, first.given.named, undefined);
+  const store = new StoreConnection(session, first, first.given.named, undefined);
   const poll = await firstPoll(session, store, first.discovered.group[0].set.name);
   const inputs = { session, inspection: store.inspectionAt(poll), request };
   const leases = leasesOf(session, poll.snapshot);
-  const stored = await readRecords(leases);
+  const stored = await readReplacementRecords(leases);
   const records = await currentRecords(stored, inputs, flags);
   const recordOf = (pod: string) => records.find((each) => each.pod === pod);
   const plans = await Promise.all(request.pods.map(async (pod) => preparePod(pod, recordOf(pod), inputs)));
@@ -147,7 +147,7 @@ async function preparePod(pod: string, record: ReplacementRecord | undefined, in
   };
 }
 
-function describeSteps({ procedure: { removal } }: Plan, { pod, volumes }: Subject): string {
+function describeSteps({ procedure: { removal } }: ReplacementPlan, { pod, volumes }: PodToReplace): string {
   const pvcs = volumes.data.filter(({ isDeleting }) => !isDeleting).length;
   const steps = [
     !pod.terminating && 'stop the pod',
@@ -159,11 +159,14 @@ function describeSteps({ procedure: { removal } }: Plan, { pod, volumes }: Subje
 }
 
 /** A mistyped ordinal must not look like the broken pod. */
-function healthNotes({ pod, isLive }: Subject): readonly string[] {
+function healthNotes({ pod, isLive }: PodToReplace): readonly string[] {
   return isLive && pod.ready ? [`Pod ${pod.name} is healthy now: it is Ready and a live member.`] : [];
 }
 
-function describeReturn({ procedure: { removal, learner } }: Plan, { pod, volumes, record }: Subject): string {
+function describeReturn(
+  { procedure: { removal, learner } }: ReplacementPlan,
+  { pod, volumes, record }: PodToReplace,
+): string {
   const survivesStop = volumes.data.length > 0 && volumes.data.every(({ isDeleting }) => !isDeleting);
   const isRemoved = record?.member !== undefined && removal === undefined;
   if (isRemoved || record?.changesMembers === true || (pod.terminating && !survivesStop))
@@ -177,13 +180,13 @@ function describeReturn({ procedure: { removal, learner } }: Plan, { pod, volume
 /** The live pods that an earlier run has stopped, and that a store without a leader may need back at once. */
 export function neededPods({ plans, poll }: Preparation): readonly string[] {
   const { state, raft } = poll.cluster.context;
-  const mayBeMember = ({ members }: Subject) => members.length > 0 || raft.configuration.length === 0;
+  const mayBeMember = ({ members }: PodToReplace) => members.length > 0 || raft.configuration.length === 0;
   if (state.leader) return [];
   return plans.flatMap(({ pod, subject }) => (subject?.wasStopped === true && mayBeMember(subject) ? pod : []));
 }
 
 /** Why the run must not start. One that follows an unfinished run starts anyway, because only it can roll that back. */
-export function refusalOf(plans: readonly Prepared[], flags: PlanFlags): CommandError | undefined {
+export function replacementRefusalOf(plans: readonly Prepared[], flags: PlanFlags): CommandError | undefined {
   const isUnfinished = ({ subject }: Prepared) =>
     subject !== undefined &&
     (subject.isHeld || (subject.pod.terminating && subject.record?.podUid === subject.pod.uid));
@@ -191,13 +194,13 @@ export function refusalOf(plans: readonly Prepared[], flags: PlanFlags): Command
   const [first] = plans;
   if (first?.objection && !mustStart) {
     const message = text`${refusalSummary(first.pod, first.objection)} ${first.objection.message}`;
-    return first.objection.verdict === 'findings' ? new Refusal(message) : new CommandError(message);
+    return first.objection.verdict === 'findings' ? new RefusedError(message) : new CommandError(message);
   }
   const { plan } = flags;
   if (plan !== undefined && !plans.every(({ ids }) => ids.includes(plan)))
-    return new Refusal('The state has changed. Run the preview again.');
+    return new RefusedError('The state has changed. Run the preview again.');
   const losses = plans.flatMap((each) => each.losses);
-  return losses.length > 0 && !flags.acceptDataLoss && !mustStart ? new Refusal(lossRefusal(losses)) : undefined;
+  return losses.length > 0 && !flags.acceptDataLoss && !mustStart ? new RefusedError(lossRefusal(losses)) : undefined;
 }
 
 /** A missing permission must not show only after the pod has stopped. */

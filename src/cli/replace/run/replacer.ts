@@ -3,13 +3,13 @@ import type { Message } from '../../../api/advice/message.ts';
 import { text } from '../../../api/advice/text.ts';
 import { KubeError } from '../../../kube/kube-error.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
-import { CommandError, messageOf, Refusal } from '../../io/outcome.ts';
+import { CommandError, messageOf, RefusedError } from '../../io/outcome.ts';
 import { Forbidden } from '../../kube/api.ts';
 import type { Session } from '../../kube/session.ts';
 import type { OperationLease } from '../../operation/lease.ts';
 import { readOperator } from '../../operation/operator-facts.ts';
 import { maxAge, maxTransfers, pollInterval, usualWait } from '../../operation/pace.ts';
-import type { Poll, Store } from '../../operation/store.ts';
+import type { Poll, StoreConnection } from '../../operation/store.ts';
 import { requireNewStorage } from '../end/kept-volumes.ts';
 import { rollBack } from '../end/rollback.ts';
 import { requireConsent } from '../plan/consent.ts';
@@ -17,19 +17,19 @@ import type { Consent } from '../plan/consent.ts';
 import { holdFinalizer } from '../hold.ts';
 import { managesLearner } from '../plan/etcd.ts';
 import { workloadOf } from '../read/subject.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
 import { execute } from './execute.ts';
 import { Journal } from '../journal.ts';
 import { nextFor } from './next.ts';
 import type { Next } from './next.ts';
-import type { Action } from './steps.ts';
+import type { ReplacementWrite } from './steps.ts';
 import { Waiting } from './waiting.ts';
 
 export interface ReplacerOptions {
   readonly session: Session;
-  readonly store: Store;
+  readonly store: StoreConnection;
   /** The caller acquires them. */
   readonly leases: readonly OperationLease[];
   readonly request: Request;
@@ -53,14 +53,14 @@ const userPatience = 30_000;
 /** Executes a replacement. Each round polls, plans and sends at most one write. */
 export class Replacer {
   /** The steps that were taken. */
-  readonly steps: { readonly kind: Action['kind']; readonly pod: string }[] = [];
+  readonly steps: { readonly kind: ReplacementWrite['kind']; readonly pod: string }[] = [];
   /** The pods whose old PVC and pod are gone. */
   readonly replaced = new Set<string>();
   readonly #options: ReplacerOptions;
   readonly #journal: Journal;
   readonly #waiting: Waiting;
   /** By name, each old pod as it was last read. */
-  readonly #subjects = new Map<string, Subject>();
+  readonly #subjects = new Map<string, PodToReplace>();
   /** The pods that a rollback must not release. */
   readonly #cannotReturn = new Set<string>();
   /** Until then, a request without a known outcome may still change the members. Monotonic milliseconds. */
@@ -134,11 +134,11 @@ export class Replacer {
     if (isJoining && record) await requireNewStorage(session.api, record);
     const isLast = pod === request.pods.at(-1) && !managesLearner(workloadOf(pod, inspection).set, poll.operator);
     if (step === undefined || (isJoining && isLast && !waits)) return 'done';
-    if (step.kind === 'NeedsUser') return this.#waiting.blockedBy(new Refusal(step.message), userPatience);
+    if (step.kind === 'NeedsUser') return this.#waiting.blockedBy(new RefusedError(step.message), userPatience);
     if (step.kind === 'Objection')
       return this.#objected(
         next,
-        step.verdict === 'findings' ? new Refusal(step.message) : new CommandError(step.message),
+        step.verdict === 'findings' ? new RefusedError(step.message) : new CommandError(step.message),
       );
     this.#waiting.unblock();
     if (old) requireConsent(consent.get(pod), old.subject, old.plan);
@@ -149,7 +149,7 @@ export class Replacer {
     return this.#act(step, pod, poll);
   }
 
-  #observe(subject: Subject): void {
+  #observe(subject: PodToReplace): void {
     const { pod, cluster, members, record } = subject;
     this.#subjects.set(pod.name, subject);
     const isRemoved = record?.member !== undefined && members.every(({ id }) => id !== record.member);
@@ -170,7 +170,7 @@ export class Replacer {
   }
 
   /** The last reads before a write. */
-  async #whyNotNow({ kind }: Action, poll: Poll): Promise<string | undefined> {
+  async #whyNotNow({ kind }: ReplacementWrite, poll: Poll): Promise<string | undefined> {
     const { session, store } = this.#options;
     if (this.#isInDoubt) return 'The last request may still take effect.';
     const changesMembers = ['RemoveMember', 'DisarmAlarm', 'AddLearner', 'PromoteLearner'].includes(kind);
@@ -186,7 +186,7 @@ export class Replacer {
     return poll.age() > maxAge ? `Reading the store took more than ${maxAge / 1000}s.` : undefined;
   }
 
-  async #act(action: Action, pod: string, poll: Poll): Promise<Progress> {
+  async #act(action: ReplacementWrite, pod: string, poll: Poll): Promise<Progress> {
     const { session, store, log } = this.#options;
     const { api, clock } = session;
     if (action.kind === 'Record') {
@@ -194,7 +194,7 @@ export class Replacer {
       return 'acted';
     }
     if (action.kind === 'TransferLeadership' && ++this.#transfers > maxTransfers)
-      throw new Refusal(`Pod ${pod} is still the leader after ${maxTransfers} attempts to transfer leadership.`);
+      throw new RefusedError(`Pod ${pod} is still the leader after ${maxTransfers} attempts to transfer leadership.`);
     const { kind, message } = await execute(action, { api, store, poll, pod }).catch((error: unknown) => {
       const isRejected = error instanceof KubeError && error.status === 409;
       if (action.kind === 'DeletePvc' && !isRejected && !(error instanceof Forbidden)) this.#cannotReturn.add(pod);

@@ -5,28 +5,28 @@ import type { Message } from '../../../api/advice/message.ts';
 import { successorsOf } from '../../../membership/assess/successors.ts';
 import type { Member } from '../../../membership/model/evidence.ts';
 import { nonMemberPods } from '../../../membership/plan/disruption/restart/request.ts';
-import type { Plan } from '../plan/plan.ts';
+import type { ReplacementPlan } from '../plan/plan.ts';
 import type { ReplacementRecord } from '../record.ts';
-import type { Subject } from '../read/subject.ts';
+import type { PodToReplace } from '../read/subject.ts';
 import type { DataPvc, KeptVolume } from '../read/volumes.ts';
 
 /** One write to Kubernetes or to the store. */
-export type Action =
+export type ReplacementWrite =
   | { readonly kind: 'Record'; readonly record: Omit<ReplacementRecord, 'updatedAt'> }
   | { readonly kind: 'RetainVolume'; readonly volume: KeptVolume }
   | { readonly kind: 'TransferLeadership'; readonly to: Pick<Member, 'id' | 'name'> }
-  | { readonly kind: 'HoldPod' | 'StopPod' | 'ReleasePod' | 'ForceDeletePod'; readonly pod: Subject['object'] }
+  | { readonly kind: 'HoldPod' | 'StopPod' | 'ReleasePod' | 'ForceDeletePod'; readonly pod: PodToReplace['object'] }
   | { readonly kind: 'RemoveMember' | 'DisarmAlarm' | 'PromoteLearner'; readonly member: string }
   | { readonly kind: 'AddLearner'; readonly peerUrl: string }
   | { readonly kind: 'DeletePvc'; readonly pvc: DataPvc };
 
-export interface Wait {
+export interface ReplacementWait {
   readonly kind: 'Wait';
   readonly message: Message;
 }
 
 /** The steps while the old pod exists. Everything before the removal can be undone by releasing the pod. */
-export function nextStep(subject: Subject, plan: Plan): Action | Wait {
+export function nextWrite(subject: PodToReplace, plan: ReplacementPlan): ReplacementWrite | ReplacementWait {
   return retire(subject, plan) ?? renew(subject, plan);
 }
 
@@ -34,7 +34,7 @@ export function nextStep(subject: Subject, plan: Plan): Action | Wait {
  * Stops the pod first, and keeps it stopped. The other voters then show that they can do without it, before anything is
  * removed or deleted. Undefined once the old member is out of the way.
  */
-export function retire(subject: Subject, plan: Plan): Action | Wait | undefined {
+export function retire(subject: PodToReplace, plan: ReplacementPlan): ReplacementWrite | ReplacementWait | undefined {
   const { pod, object, volumes, isHeld, isLive } = subject;
   const record = recordFor(subject, plan);
   const { updatedAt: _, ...stored } = subject.record ?? { updatedAt: 0 };
@@ -49,14 +49,17 @@ export function retire(subject: Subject, plan: Plan): Action | Wait | undefined 
 }
 
 /** A PVC stays until its pod is gone, and Kubernetes starts no pod on one that is being deleted. */
-function renew({ object, volumes, isHeld }: Subject, { procedure: { learner } }: Plan): Action {
+function renew(
+  { object, volumes, isHeld }: PodToReplace,
+  { procedure: { learner } }: ReplacementPlan,
+): ReplacementWrite {
   if (learner !== undefined) return { kind: 'AddLearner', peerUrl: learner };
   const pvc = volumes.data.find(({ isDeleting }) => !isDeleting);
   if (pvc) return { kind: 'DeletePvc', pvc };
   return { kind: isHeld ? 'ReleasePod' : 'ForceDeletePod', pod: object };
 }
 
-function transfer({ pod, cluster }: Subject): Action | undefined {
+function transfer({ pod, cluster }: PodToReplace): ReplacementWrite | undefined {
   const { state, traits, raft } = cluster.context;
   if (state.leader?.pod !== pod.name || traits.transfersLeadership !== true) return undefined;
   const [successor] = successorsOf(state.leader.view.memberId, cluster);
@@ -65,7 +68,7 @@ function transfer({ pod, cluster }: Subject): Action | undefined {
 }
 
 /** Facts that stopping the pod or removing its member would hide are carried over. */
-function recordFor(subject: Subject, plan: Plan): Omit<ReplacementRecord, 'updatedAt'> {
+function recordFor(subject: PodToReplace, plan: ReplacementPlan): Omit<ReplacementRecord, 'updatedAt'> {
   const { pod, members, volumes, record } = subject;
   const member = plan.procedure.removal ?? record?.member;
   const peerUrl = members[0]?.peerUrl ?? record?.peerUrl ?? plan.procedure.learner;
@@ -89,7 +92,7 @@ function recordFor(subject: Subject, plan: Plan): Omit<ReplacementRecord, 'updat
   };
 }
 
-function roleOf({ pod, members, cluster }: Subject): ReplacementRecord['role'] {
+function roleOf({ pod, members, cluster }: PodToReplace): ReplacementRecord['role'] {
   if (cluster.context.traits.joining) return 'voter';
   if (nonMemberPods(cluster).includes(pod.name)) return 'nonMember';
   return members.some(({ suffrage }) => suffrage !== 'Voter') ? 'nonVoter' : 'voter';

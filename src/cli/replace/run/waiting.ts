@@ -2,7 +2,7 @@ import { render } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { text } from '../../../api/advice/text.ts';
 import type { Clock } from '../../../ports/clock.ts';
-import { Refusal } from '../../io/outcome.ts';
+import { RefusedError } from '../../io/outcome.ts';
 import type { CommandError } from '../../io/outcome.ts';
 import { usualWait } from '../../operation/pace.ts';
 
@@ -32,9 +32,9 @@ export class Waiting {
     this.#shown.clear();
   }
 
-  /** Throws `Refusal` after the timeout. */
+  /** Throws `RefusedError` after the timeout. */
   for(cause: Message): 'wait' {
-    if (this.#elapsedSince(this.#since) >= this.#timeout) throw new Refusal(text`Timed out. ${cause}`);
+    if (this.#elapsedSince(this.#since) >= this.#timeout) throw new RefusedError(text`Timed out. ${cause}`);
     if (!this.#shown.has(render(cause))) this.#log(text`Waiting: ${cause}`);
     this.#shown.add(render(cause));
     return 'wait';

@@ -37,7 +37,7 @@ export function membershipFault(results: Results): Reported | undefined {
     return {
       status: 'False',
       reason,
-      message: text`Dead members not yet removed: ${namesOf(dead)}. ${nextStep(dead)}`,
+      message: text`Dead members not yet removed: ${namesOf(dead)}. ${describePendingRemoval(dead)}`,
     };
   }
   const strays = absentees
@@ -72,7 +72,7 @@ function departing({ context, assessments }: Results): readonly Assessment[] {
 function describeDepartures(members: readonly Assessment[]): Reported | undefined {
   const [first] = members.toSorted(byProgress);
   if (!first) return undefined;
-  const message = text`Members not yet removed: ${namesOf(members)}. ${nextStep(members)}`;
+  const message = text`Members not yet removed: ${namesOf(members)}. ${describePendingRemoval(members)}`;
   return { status: 'False', reason: first.refusal.reason, message };
 }
 
@@ -81,7 +81,7 @@ function namesOf(members: readonly Assessment[]): string {
 }
 
 /** The next step for the member whose removal is most advanced. */
-function nextStep(members: readonly Assessment[]): Draft {
+function describePendingRemoval(members: readonly Assessment[]): Draft {
   const steps = members
     .toSorted(byProgress)
     .map((each) =>

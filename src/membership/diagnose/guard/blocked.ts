@@ -16,7 +16,7 @@ import { failedStarts } from '../../plan/disruption/budget/failed-starts.ts';
 import { isReady, isVoter, runningPod, votingSets } from '../../plan/disruption/budget/guard-context.ts';
 import type { GuardContext } from '../../plan/disruption/budget/guard-context.ts';
 import { outdatedPods } from '../../plan/disruption/budget/outdated-pods.ts';
-import { stuckPods } from '../../plan/disruption/rollout/stuck-pods.ts';
+import { podsStuckOnOldTemplate } from '../../plan/disruption/rollout/stuck-pods.ts';
 import type { Sentence } from './fitted.ts';
 
 /** Why the budget allows no eviction. Each remedy keeps quorum. */
@@ -107,7 +107,7 @@ export function hasNothingToRepair(guarded: GuardContext): boolean {
     voters.every((voter) => isScaledAway(voter) || isAvailable(voter, guarded)) &&
     joiningPods(guarded).length === 0 &&
     describeLagging(guarded) === undefined &&
-    stuckPods(guarded.context).length === 0
+    podsStuckOnOldTemplate(guarded.context).length === 0
   );
 }
 

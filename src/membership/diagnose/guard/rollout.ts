@@ -20,13 +20,13 @@ import { failedNewPod, outageRiskOf, wouldContinue } from '../../plan/disruption
 import { lacksPvc, lowerPods } from '../../plan/disruption/rollout/controller-checks.ts';
 import { scaledAwayPods } from '../../plan/disruption/rollout/controller-work.ts';
 import type { Hold } from '../../plan/disruption/rollout/hold.ts';
-import { evictionChecks, nextStep } from '../../plan/disruption/rollout/next-step.ts';
+import { evictionChecks, nextRolloutStep } from '../../plan/disruption/rollout/next-step.ts';
 import { leaderLast, recreatableFirst } from '../../plan/disruption/rollout/order.ts';
-import { describeFailure, failingSinceOf } from '../../plan/disruption/rollout/pod-health.ts';
+import { describeUnhealthyPod, failingSinceOf } from '../../plan/disruption/rollout/pod-health.ts';
 import type { RolloutContext } from '../../plan/disruption/rollout/pod-health.ts';
 import { heldSets } from '../../plan/disruption/rollout/rollout.ts';
 import type { RolloutPlan } from '../../plan/disruption/rollout/rollout.ts';
-import { stuckPods } from '../../plan/disruption/rollout/stuck-pods.ts';
+import { podsStuckOnOldTemplate } from '../../plan/disruption/rollout/stuck-pods.ts';
 import type { Draft } from '../advice/explain.ts';
 import { judgedStep } from '../pods/stop-verdict.ts';
 
@@ -90,7 +90,7 @@ export function describeOverrides(plan: RolloutPlan): Sentences {
 /** No bypass is advised beside such a pod, so its repair is the way out, whatever the rollout waits for first. */
 function adviseRepair({ failingPod }: Hold, rolling: RolloutContext): Draft | undefined {
   const failed = failingPod === undefined ? failedNewPod(rolling) : undefined;
-  return failed && describeFailure(failed, rolling);
+  return failed && describeUnhealthyPod(failed, rolling);
 }
 
 function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): Draft | Step | undefined {
@@ -98,7 +98,7 @@ function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): Draf
   if (outageRiskOf(outdated, rolling) !== undefined) return undefined;
   const { facts, settings, state } = rolling.context;
   // That pod has its own step, which shows whether the template works before a voter gets it.
-  if (state.leader && stuckPods(rolling.context).length > 0) return undefined;
+  if (state.leader && podsStuckOnOldTemplate(rolling.context).length > 0) return undefined;
   const bypass = stepOf(
     { kind: 'BypassGuard', namespace: settings.namespace, raftCluster: facts.cluster.name },
     { lead: `To hand this rollout to Kubernetes, which may ${risksData ? 'lose data' : 'break quorum'}, run` },
@@ -127,7 +127,7 @@ export function describeOnDelete(rolling: RolloutContext): Draft | undefined {
   const deletion = settings.deletionGuard?.pods ? 'is subject to spec.deletionGuard' : 'bypasses the guard';
   const state = `StatefulSet ${names} uses OnDelete, and deleting a pod ${deletion}.`;
   const outdated = sets.flatMap((set) => outdatedPods(set, facts));
-  const next = nextStep(recreatableFirst(leaderLast(outdated, rolling)), rolling);
+  const next = nextRolloutStep(recreatableFirst(leaderLast(outdated, rolling)), rolling);
   if (!next) return sentences(state, adviseUnheld(rolling));
   const { step, hold = firstFailure(evictionChecks, step, rolling) } = next;
   // Without a quorum, no voters are known.

@@ -4,7 +4,7 @@ import { trimmed } from '../../../api/advice/finding.ts';
 import { step } from '../../../api/advice/step.ts';
 import { fromParts, partsOf, sentences, text } from '../../../api/advice/text.ts';
 import { runningPod } from '../../plan/disruption/budget/guard-context.ts';
-import { stuckPods } from '../../plan/disruption/rollout/stuck-pods.ts';
+import { podsStuckOnOldTemplate } from '../../plan/disruption/rollout/stuck-pods.ts';
 import type { Context } from '../../state/context.ts';
 
 /**
@@ -14,7 +14,7 @@ import type { Context } from '../../state/context.ts';
 export function withStuckPodAdvice(message: Message, name: string | undefined, context: Context): Message {
   // This runs for every member in every decision, and few of them have such a pod.
   if (runningPod(String(name), context.facts)?.ready !== false) return message;
-  const stuck = context.state.leader && stuckPods(context).find(({ pod }) => pod.name === name);
+  const stuck = context.state.leader && podsStuckOnOldTemplate(context).find(({ pod }) => pod.name === name);
   if (!stuck || stepsIn(message).some(({ command }) => command.kind === 'RestartPods')) return message;
   const pods = [stuck.pod.name];
   const restart = step(

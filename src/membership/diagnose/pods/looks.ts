@@ -45,15 +45,15 @@ function podsToLookAt({ source, subjects }: Finding, { context, assessments }: C
 }
 
 /** A container that has not started has no log. */
-export type PodState = 'missing' | 'unstarted' | 'started';
+export type PodStartState = 'missing' | 'unstarted' | 'started';
 
-function stateOf(pod: string, context: Context): PodState {
+function stateOf(pod: string, context: Context): PodStartState {
   if (whyNotRunning(pod, context)?.reason === 'Pending') return 'unstarted';
   return typeof context.facts.pods.get(pod) === 'object' ? 'started' : 'missing';
 }
 
 /** The step for any pod for which nothing better is known. The plugin uses it too. */
-export function lookAt(pod: string, state: PodState, namespace: string): Step {
+export function lookAt(pod: string, state: PodStartState, namespace: string): Step {
   if (state === 'unstarted')
     return step({ kind: 'LookAtEvents', namespace, pods: [pod] }, { lead: `To see why ${pod} does not run, run` });
   return state === 'started'

@@ -7,11 +7,11 @@ import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
 import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
 import { blocked } from '../step/context.ts';
-import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
+import type { ScalingOutcome, ScalingContext, ScalingStep, StepChecks } from '../step/context.ts';
 import { withLearnerChange } from '../step/record.ts';
 import { oldPvcs, scaleUpChecks } from './scale-up.ts';
 
-export interface LearnerStep extends Step {
+export interface LearnerStep extends ScalingStep {
   readonly pod: string;
 }
 
@@ -30,7 +30,7 @@ export const addNextLearnerChecks = [
 ] as const satisfies StepChecks<LearnerStep>;
 
 /** Adds a pod's member as a learner before the pod first starts, so that the pod finds itself in the member list. */
-export function planAddLearner(step: LearnerStep, leader: PodView, scaling: ScalingContext): Outcome {
+export function planAddLearner(step: LearnerStep, leader: PodView, scaling: ScalingContext): ScalingOutcome {
   const { pod, to } = step;
   const { set } = scaling;
   const isNext = to > set.replicas;

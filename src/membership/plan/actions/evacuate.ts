@@ -15,7 +15,7 @@ import { byRemovalOrder, memberTargets } from '../../state/target.ts';
 import type { Target } from '../../state/target.ts';
 import { recipient } from '../../views/leadership.ts';
 import { blocked, waiting } from '../step/context.ts';
-import type { MemberStep, Outcome, ScalingContext } from '../step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext } from '../step/context.ts';
 
 /** A dead member is evacuated only if nothing but its replicas keeps it from being removed. */
 const deadMemberChecks: CheckTable<Target, Context> = [
@@ -37,7 +37,7 @@ export function planStepEvacuation(
   { to, member: { target } }: MemberStep,
   risk: Explanation,
   scaling: ScalingContext,
-): Outcome {
+): ScalingOutcome {
   const { context, set } = scaling;
   const obstacle = firstFailure(evacuationChecks, target, context);
   if (obstacle?.verdict === 'Blocked') return blocked(heldBy(risk, obstacle.message));

@@ -4,7 +4,7 @@ import type { Refusal } from '../../model/check.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
 import { waiting } from '../step/context.ts';
-import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { permissionChecks, quorumAfterJoin, stabilityChecks } from '../step/checks.ts';
 import { withLearnerChange } from '../step/record.ts';
 import type { LearnerStep } from './add-learner.ts';
@@ -16,7 +16,11 @@ export const promoteLearnerChecks = [
   ['quorumAfterJoin', quorumAfterJoin],
 ] as const satisfies StepChecks<MemberStep>;
 
-export function planPromoteLearner(step: MemberStep & LearnerStep, leader: PodView, scaling: ScalingContext): Outcome {
+export function planPromoteLearner(
+  step: MemberStep & LearnerStep,
+  leader: PodView,
+  scaling: ScalingContext,
+): ScalingOutcome {
   const refusal = firstFailure(promoteLearnerChecks, step, scaling);
   if (refusal) return refusal;
   const { pod, to } = step;

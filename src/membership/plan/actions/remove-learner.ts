@@ -5,7 +5,7 @@ import type { Refusal } from '../../model/check.ts';
 import { symptom } from '../../model/explanation.ts';
 import { leaderVerified, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { blocked, lastPodOf } from '../step/context.ts';
-import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { awaitingStart } from './promote-learner.ts';
 import { ofMember, removableChecks, removalIn } from './remove-live-member.ts';
 
@@ -24,7 +24,7 @@ export const removeLearnerChecks = [
 ] as const satisfies StepChecks<MemberStep>;
 
 /** Removes a learner that never started. etcd allows one learner at a time, and another pod may need to be one. */
-export function planRemoveLearner(step: MemberStep, scaling: ScalingContext): Outcome {
+export function planRemoveLearner(step: MemberStep, scaling: ScalingContext): ScalingOutcome {
   return (
     firstFailure(removeLearnerChecks, step, scaling) ?? {
       action: removalIn(step, scaling),

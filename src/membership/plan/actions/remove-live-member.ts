@@ -10,7 +10,7 @@ import type { Context } from '../../state/context.ts';
 import type { Target } from '../../state/target.ts';
 import { quorumOf } from '../../views/quorum.ts';
 import { fromRemoval, lastPodOf, waiting } from '../step/context.ts';
-import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { stepDownChecks } from '../step/checks.ts';
 import { planRemoval } from './remove-member.ts';
 
@@ -28,7 +28,7 @@ export const removeLiveMemberChecks = [
 ] as const satisfies StepChecks<MemberStep>;
 
 /** Removes the member of the last pod while that pod still runs. */
-export function planRemoveLiveMember(step: MemberStep, scaling: ScalingContext): Outcome {
+export function planRemoveLiveMember(step: MemberStep, scaling: ScalingContext): ScalingOutcome {
   return (
     firstFailure(removeLiveMemberChecks, step, scaling) ?? {
       action: removalIn(step, scaling),

@@ -5,7 +5,7 @@ import { outageStart } from '../../model/stored-conditions.ts';
 import { isDeletedByLastStep } from '../../state/planned-removal.ts';
 import { volumeOf } from '../../views/volumes.ts';
 import { nextPodOf, waiting } from '../step/context.ts';
-import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { noLateRemoval, nothingInFlight, permissionChecks } from '../step/checks.ts';
 import { oldPvcs } from './scale-up.ts';
 import { stepTo } from '../step/record.ts';
@@ -27,7 +27,7 @@ export const restorePodChecks = [
 ] as const satisfies StepChecks;
 
 /** Scales up to bring back the pod of a member that is still listed. Undefined if there is no such member. */
-export function planRestorePod(scaling: ScalingContext): Outcome | undefined {
+export function planRestorePod(scaling: ScalingContext): ScalingOutcome | undefined {
   const to = scaling.set.replicas + 1;
   const member = membersOfNextPod(scaling).find(
     (each) => firstFailure(restorableChecks, { to, member: each }, scaling) === undefined,

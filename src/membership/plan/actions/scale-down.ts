@@ -10,11 +10,11 @@ import { desiredPodsOf, hasCrashLoop } from '../../model/observation.ts';
 import { leavingPod } from '../../state/planned-removal.ts';
 import { allLive, stepDownChecks } from '../step/checks.ts';
 import { blocked, lastMember, lastPodOf, waiting } from '../step/context.ts';
-import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
+import type { ScalingOutcome, ScalingContext, ScalingStep, StepChecks } from '../step/context.ts';
 import { stepTo } from '../step/record.ts';
 import { planStepEvacuation } from './evacuate.ts';
 
-export interface PodStep extends Step {
+export interface PodStep extends ScalingStep {
   /** Why the pod's member, if it has one, cannot be removed first. */
   readonly whyPodFirst?: Explanation | undefined;
 }
@@ -46,7 +46,7 @@ const stepEvacuationChecks: StepChecks<PodStep> = [
 ];
 
 /** Deletes the last pod, once it holds no replicas. If it still has a member, that is removed afterwards like any dead member. */
-export function planScaleDown(step: PodStep, scaling: ScalingContext): Outcome {
+export function planScaleDown(step: PodStep, scaling: ScalingContext): ScalingOutcome {
   const { to } = step;
   const policy = dataPolicyOf(scaling.context);
   const member = policy.evacuation && lastMember(scaling);
@@ -62,7 +62,7 @@ export function planScaleDown(step: PodStep, scaling: ScalingContext): Outcome {
 }
 
 /** The groups of a dead member that cannot be evacuated need every replica that they have left. */
-function noStrandedMember(_: Step, { assessments }: ScalingContext): Refusal | undefined {
+function noStrandedMember(_: ScalingStep, { assessments }: ScalingContext): Refusal | undefined {
   const stranded = assessments.find(({ refusal }) => refusal.reason === 'DataAtRisk');
   return (
     stranded && blocked(`Dead member ${labelOf(stranded.target)} may hold data. See the RemovalBlocked condition.`)
@@ -70,7 +70,7 @@ function noStrandedMember(_: Step, { assessments }: ScalingContext): Refusal | u
 }
 
 /** `minSafeReplicas` cannot show this while it covers the member's groups. */
-function quorumAfterStop(_: Step, { set, context: { raft } }: ScalingContext): Refusal | undefined {
+function quorumAfterStop(_: ScalingStep, { set, context: { raft } }: ScalingContext): Refusal | undefined {
   return raft.stayingVoters.size > raft.quorum ? undefined : tooFewLive(set);
 }
 
@@ -88,7 +88,7 @@ function notOneOfTwo(step: PodStep, scaling: ScalingContext): Refusal | undefine
 }
 
 /** A pod without a member may add itself at any moment, even while it terminates. Only the user can rule that out. */
-function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
+function notJoining(step: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { set, memberSet, context } = scaling;
   const { facts, settings, raft } = context;
   if (raft.voters.length > 1 || lastMember(scaling)) return undefined;
@@ -105,7 +105,7 @@ function notJoining(step: Step, scaling: ScalingContext): Refusal | undefined {
 }
 
 /** A scale-down that would run out of room does not start. The evacuation checks cover a single step. */
-function laterStepsFit({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+function laterStepsFit({ to }: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { set, desired, record, assessments, context } = scaling;
   const { evacuation } = dataPolicyOf(context);
   const finalSize = record.stopsAt ?? desired;
@@ -119,7 +119,7 @@ function laterStepsFit({ to }: Step, scaling: ScalingContext): Refusal | undefin
 }
 
 /** The limit that the guard enforces for others applies to the operator too. */
-function minSafeReplicas({ to }: Step, { set, setRows, context }: ScalingContext): Refusal | undefined {
+function minSafeReplicas({ to }: ScalingStep, { set, setRows, context }: ScalingContext): Refusal | undefined {
   const found = setRows.find(({ row }) => row.name === set.name);
   if (found && to >= found.row.minSafeReplicas) return undefined;
   // The member took on a group after the placement was read.
@@ -131,7 +131,7 @@ function minSafeReplicas({ to }: Step, { set, setRows, context }: ScalingContext
 const guardLag = 100;
 
 /** The guard checks the operator's request by the stored status, so the lower limit must be stored first. */
-function minSafePublished({ to }: Step, { set, context }: ScalingContext): Refusal | undefined {
+function minSafePublished({ to }: ScalingStep, { set, context }: ScalingContext): Refusal | undefined {
   const { facts, settings, now } = context;
   const hasJustDropped = leavingPod(facts, settings) !== undefined || dataPolicyOf(context).evacuation !== undefined;
   const stored = facts.cluster.status.statefulSets?.find(({ name }) => name === set.name);

@@ -15,7 +15,7 @@ import {
   stabilityChecks,
 } from '../step/checks.ts';
 import { blocked, nextPodOf } from '../step/context.ts';
-import type { Outcome, ScalingContext, Step, StepChecks } from '../step/context.ts';
+import type { ScalingOutcome, ScalingContext, ScalingStep, StepChecks } from '../step/context.ts';
 import { stepTo } from '../step/record.ts';
 
 export const scaleUpChecks = [
@@ -29,7 +29,7 @@ export const scaleUpChecks = [
 ] as const satisfies StepChecks;
 
 /** Adds one pod, which joins as a new member. */
-export function planScaleUp(scaling: ScalingContext): Outcome {
+export function planScaleUp(scaling: ScalingContext): ScalingOutcome {
   const to = scaling.set.replicas + 1;
   return (
     firstFailure(scaleUpChecks, { to }, scaling) ?? {
@@ -55,7 +55,7 @@ export function oldPvcs({ set, context }: ScalingContext): OldPvcs | undefined {
 }
 
 /** The next pod must be able to join with an empty volume, unless it is still a member and returns on its data. */
-export function templateCanJoin(_: Step, { set, context }: ScalingContext): Refusal | undefined {
+export function templateCanJoin(_: ScalingStep, { set, context }: ScalingContext): Refusal | undefined {
   const ordinal = set.start + set.replicas;
   const name = memberNameOf(set, ordinal, context);
   if (context.raft.configuration.some((member) => member.name === name && member.neverRan !== true)) return undefined;

@@ -5,7 +5,7 @@ import type { TransferLeadership } from '../../model/action.ts';
 import { recipient } from '../../views/leadership.ts';
 import type { PodView } from '../../views/leadership.ts';
 import { blocked, lastPodOf, waiting } from '../step/context.ts';
-import type { MemberStep, Outcome, ScalingContext, StepChecks } from '../step/context.ts';
+import type { MemberStep, ScalingOutcome, ScalingContext, StepChecks } from '../step/context.ts';
 import { removeLiveMemberChecks } from './remove-live-member.ts';
 import { electionTime, successorsOf, transferRequestedAt, transferRetryAfter } from '../../assess/successors.ts';
 
@@ -16,7 +16,7 @@ export const transferLeadershipChecks = [
 ] as const satisfies StepChecks<MemberStep>;
 
 /** Moves leadership away from the last pod, so that its member can be removed. */
-export function planTransferLeadership(step: MemberStep, leader: PodView, scaling: ScalingContext): Outcome {
+export function planTransferLeadership(step: MemberStep, leader: PodView, scaling: ScalingContext): ScalingOutcome {
   const refusal = firstFailure(transferLeadershipChecks, step, scaling);
   if (refusal) return refusal;
   const preflight = { set: scaling.set.name, to: step.to };

@@ -19,7 +19,7 @@ import { leavingPod } from '../../state/planned-removal.ts';
 import type { Target } from '../../state/target.ts';
 import { quorumOf } from '../../views/quorum.ts';
 import { blocked, fromRemoval, lastMember, lastPodOf, nextPodOf, podsNotLive, waiting } from './context.ts';
-import type { ScalingContext, Step, StepChecks } from './context.ts';
+import type { ScalingContext, ScalingStep, StepChecks } from './context.ts';
 
 /** The operator is allowed to act. Every action begins with these. */
 export const permissionChecks = [
@@ -37,40 +37,40 @@ export const stabilityChecks = [
   ['noLostDisk', noLostDisk],
 ] as const satisfies StepChecks;
 
-function notDeleting(_: Step, { context: { facts } }: ScalingContext): Refusal | undefined {
+function notDeleting(_: ScalingStep, { context: { facts } }: ScalingContext): Refusal | undefined {
   return facts.cluster.deleting ? blocked('The RaftCluster is being deleted.') : undefined;
 }
 
-function automatic(_: Step, { context: { settings } }: ScalingContext): Refusal | undefined {
+function automatic(_: ScalingStep, { context: { settings } }: ScalingContext): Refusal | undefined {
   return settings.automatic
     ? undefined
     : blocked(sentences('spec.removal.mode is Observe.', symptom({ kind: 'ScalingObserved' })));
 }
 
 /** The API server or the store did not refuse this step a moment ago. */
-function notRefused({ to }: Step, { context: { memory, now } }: ScalingContext): Refusal | undefined {
+function notRefused({ to }: ScalingStep, { context: { memory, now } }: ScalingContext): Refusal | undefined {
   const { refusedStep: refused } = memory;
   if (refused?.to !== to || refused.until <= now.monotonic) return undefined;
   return (refused.isLasting === false ? waiting : blocked)(refused.message, refused.until);
 }
 
 /** Two RaftClusters with different sizes for one StatefulSet would scale it back and forth forever. */
-function soleOwner(_: Step, { context: { facts, settings } }: ScalingContext): Refusal | undefined {
+function soleOwner(_: ScalingStep, { context: { facts, settings } }: ScalingContext): Refusal | undefined {
   const message = conflictIn(facts, settings);
   return message === undefined ? undefined : blocked(message);
 }
 
-export function leaderVerified(_: Step, { context: { state } }: ScalingContext): Refusal | undefined {
+export function leaderVerified(_: ScalingStep, { context: { state } }: ScalingContext): Refusal | undefined {
   const problem = state.problem ?? state.disagreement;
   return problem && waiting(problem.message);
 }
 
-export function nothingInFlight(_: Step, { context }: ScalingContext): Refusal | undefined {
+export function nothingInFlight(_: ScalingStep, { context }: ScalingContext): Refusal | undefined {
   return fromRemoval(waitForInFlight(context));
 }
 
 /** One change at a time: a member that is to be removed counts until it is gone. */
-export function noPendingRemoval({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+export function noPendingRemoval({ to }: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { assessments, next, set, context } = scaling;
   const { facts, settings, raft } = context;
   if (next?.kind === 'leftover') return waiting(`The store's leftover records of ${next.id} must be cleaned up first.`);
@@ -100,7 +100,7 @@ function notAccepted({ name }: SetFacts, { set, assessments, context }: ScalingC
 }
 
 /** No StatefulSet of the spec is shrinking or rolling, and its controller has observed its spec. */
-function setsStable({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+function setsStable({ to }: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { facts, settings, acceptedSets } = scaling.context;
   for (const target of settings.statefulSets) {
     const set = knownSet(target, facts);
@@ -138,7 +138,7 @@ function stuckSurplus(set: SetFacts, { assessments, context }: ScalingContext): 
 }
 
 /** A member that may return with an empty disk must not get the deciding vote in any change. */
-function noLostDisk(_: Step, { assessments, context }: ScalingContext): Refusal | undefined {
+function noLostDisk(_: ScalingStep, { assessments, context }: ScalingContext): Refusal | undefined {
   const lost = assessments.find(
     ({ target, refusal: { reason } }) => reason === 'MayHaveLostDisk' || hasLostDisk(target, context),
   );
@@ -146,7 +146,7 @@ function noLostDisk(_: Step, { assessments, context }: ScalingContext): Refusal 
 }
 
 /** Every desired pod is a live member. */
-export function allLive(_: Step, scaling: ScalingContext): Refusal | undefined {
+export function allLive(_: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const [pod] = podsNotLive(scaling);
   if (pod === undefined) return undefined;
   const why = scaling.absentees.find((absentee) => absentee.pod === pod)?.message;
@@ -154,7 +154,7 @@ export function allLive(_: Step, scaling: ScalingContext): Refusal | undefined {
 }
 
 /** Quorum holds even if the new voter never starts. A single voter cannot meet that, so it is exempt. */
-export function quorumAfterJoin(_: Step, { context: { raft } }: ScalingContext): Refusal | undefined {
+export function quorumAfterJoin(_: ScalingStep, { context: { raft } }: ScalingContext): Refusal | undefined {
   const { voters, liveVoters } = raft;
   const needed = quorumOf(voters.length + 1);
   if (voters.length === 1 || liveVoters.length >= needed) return undefined;
@@ -176,19 +176,19 @@ export const stepDownChecks = [
 ] as const satisfies StepChecks;
 
 /** Below `minVoters`, `minSafeReplicas` keeps every pod, even that of a non-voter. */
-function minVotersMet(_: Step, { context: { raft, settings } }: ScalingContext): Refusal | undefined {
+function minVotersMet(_: ScalingStep, { context: { raft, settings } }: ScalingContext): Refusal | undefined {
   const { length: voters } = raft.voters;
   if (voters >= settings.minVoters) return undefined;
   return blocked(`The cluster has ${voters} voters, but spec.removal.minVoters is ${settings.minVoters}.`);
 }
 
-function unprotected({ to }: Step, scaling: ScalingContext): Refusal | undefined {
+function unprotected({ to }: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   if (!member || !scaling.memberSet.protectedOrdinals.has(scaling.set.start + to)) return undefined;
   return blocked(`${labelOf(member.target)} is protected (spec.members[].protectedOrdinals).`);
 }
 
-function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
+function minVotersKept(_: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { raft, settings } = scaling.context;
   const member = lastMember(scaling);
   const left = raft.voters.length - 1;
@@ -201,7 +201,7 @@ function minVotersKept(_: Step, scaling: ScalingContext): Refusal | undefined {
  * A store that evacuates must be able to remove the member afterwards. That takes a supported version, the permission,
  * and a list of all groups, without which those of a stopped member are unknown.
  */
-function removable(_: Step, scaling: ScalingContext): Refusal | undefined {
+function removable(_: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { context } = scaling;
   const member = lastMember(scaling);
   const { evacuation } = dataPolicyOf(context);
@@ -212,13 +212,13 @@ function removable(_: Step, scaling: ScalingContext): Refusal | undefined {
 }
 
 /** A late request would drop the replicas that the member takes on after its return. */
-export function noLateRemoval(_: Step, { context }: ScalingContext): Refusal | undefined {
+export function noLateRemoval(_: ScalingStep, { context }: ScalingContext): Refusal | undefined {
   const request = harmfulRequest(context);
   return request && waiting(describePending(request, context));
 }
 
 /** A step down that would strand data, or whose removal would be blocked, must not start. */
-function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
+function dataKept(_: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   const risk = member && dataPolicyOf(scaling.context).scaleDownRisk(member.target, scaling.context);
   return risk === undefined ? undefined : blocked(sentences(risk, symptom({ kind: 'LastPodHoldsData' })));
@@ -228,14 +228,14 @@ function dataKept(_: Step, scaling: ScalingContext): Refusal | undefined {
  * Where a member id belongs to a disk, a new leader may accept an empty member under its old id, which loses acknowledged
  * writes. So the leader is stopped only while no member is missing.
  */
-function leaderCanStop(step: Step, scaling: ScalingContext): Refusal | undefined {
+function leaderCanStop(step: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const { traits, raft } = scaling.context;
   const isLeader = raft.leader?.view.memberId === lastMember(scaling)?.target.id;
   return traits.idBoundToVolume && isLeader ? allLive(step, scaling) : undefined;
 }
 
 /** The member must be removable right away. Otherwise it would count as a dead voter until the hourly limit allows. */
-function withinHourlyLimit(_: Step, scaling: ScalingContext): Refusal | undefined {
+function withinHourlyLimit(_: ScalingStep, scaling: ScalingContext): Refusal | undefined {
   const member = lastMember(scaling);
   return member && fromRemoval(hourlyLimit(member.target, scaling.context));
 }

@@ -50,17 +50,17 @@ export function podsNotLive({ context: { facts, settings }, assessments }: Clust
 }
 
 /** The replicas of the StatefulSet once the step that an action belongs to is complete. */
-export interface Step {
+export interface ScalingStep {
   readonly to: number;
 }
 
 /** A step that acts on one member. */
-export interface MemberStep extends Step {
+export interface MemberStep extends ScalingStep {
   readonly member: Assessment;
 }
 
 /** The first check that fails determines the `Scaled` condition. */
-export type StepChecks<S extends Step = Step> = CheckTable<S, ScalingContext>;
+export type StepChecks<S extends ScalingStep = ScalingStep> = CheckTable<S, ScalingContext>;
 
 /** An action that has passed its checks. */
 interface Approved {
@@ -71,7 +71,7 @@ interface Approved {
   readonly isOverdue?: boolean;
 }
 
-export type Outcome = Approved | Refusal;
+export type ScalingOutcome = Approved | Refusal;
 
 /** A refusal that ends without the user. `until` is when time alone may end it, in monotonic milliseconds. */
 export function waiting(message: Explanation, until?: number): Refusal {

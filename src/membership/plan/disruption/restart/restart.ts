@@ -19,7 +19,7 @@ import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { onlyCopiesOn } from '../rollout/data-checks.ts';
 import type { Loss } from '../rollout/data-checks.ts';
 import type { Hold } from '../rollout/hold.ts';
-import { actionFor, evictionChecks, nextStep } from '../rollout/next-step.ts';
+import { actionFor, evictionChecks, nextRolloutStep } from '../rollout/next-step.ts';
 import { brokenAmong, leaderLast, primaryPod, recreatableFirst } from '../rollout/order.ts';
 import {
   failingSinceOf,
@@ -77,7 +77,7 @@ export function planRestart(cluster: ClusterAssessment, restart: Restart): Resta
   if (refusal !== undefined) return { ...about, next: { kind: 'refused', ...refusal } };
   const previous = previousPod(steps, rolling, restart);
   if (previous) return { ...about, next: previous };
-  const due = nextStep(steps, rolling);
+  const due = nextRolloutStep(steps, rolling);
   if (!due) return { ...about, next: rolling.desiredBudget ? { kind: 'done' } : waiting(whyUnverified(rolling)) };
   const wait = disturbance(due.step, rolling, restart);
   if (wait !== undefined) return { ...about, next: waiting(wait) };

@@ -13,14 +13,14 @@ import { isBroken } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
 import { stopRule } from './stop-rule.ts';
 
-export interface NextStep {
+export interface NextRolloutStep {
   readonly step: RolloutStep;
   /** Undefined if the pod may be stopped. */
   readonly hold: Hold | undefined;
 }
 
 /** One pod is replaced at a time: a broken one while there is any, and then the first of `steps`. */
-export function nextStep(steps: readonly RolloutStep[], rolling: RolloutContext): NextStep | undefined {
+export function nextRolloutStep(steps: readonly RolloutStep[], rolling: RolloutContext): NextRolloutStep | undefined {
   const broken = brokenAmong(steps, rolling);
   const candidates = broken.length > 0 ? broken : steps.slice(0, 1);
   const checked = candidates.map((step) => ({ step, hold: firstFailure(stopRule, step, rolling) }));

@@ -156,7 +156,7 @@ function isUnheardSinceCreation({ name, createdAt = -Infinity }: PodFacts, rolli
 }
 
 /** What is wrong with a pod that is not healthy. */
-export function describeFailure(name: string, rolling: RolloutContext): Explanation {
+export function describeUnhealthyPod(name: string, rolling: RolloutContext): Explanation {
   return (
     knownCause(name, rolling) ??
     text`Pod ${name} ${symptomOf(name, rolling)} yet. ${symptom({ kind: 'PodFailing', pod: name })}`

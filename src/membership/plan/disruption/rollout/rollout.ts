@@ -11,8 +11,8 @@ import { isOutdated, outdatedPods } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
 import { dataRiskOf, handoverRisk } from './bypass-risk.ts';
 import { wait } from './hold.ts';
-import { actionFor, evictionChecks, nextStep } from './next-step.ts';
-import type { NextStep } from './next-step.ts';
+import { actionFor, evictionChecks, nextRolloutStep } from './next-step.ts';
+import type { NextRolloutStep } from './next-step.ts';
 import { leaderLast, recreatableFirst } from './order.ts';
 import { isBroken, withHealth } from './pod-health.ts';
 import type { RolloutContext } from './pod-health.ts';
@@ -22,7 +22,7 @@ type RolloutStatus = NonNullable<NonNullable<RaftClusterStatus['disruptionGuard'
 
 interface Replacement {
   /** Absent if no pod is outdated, or during a bypass. */
-  readonly next?: NextStep;
+  readonly next?: NextRolloutStep;
   readonly action?: EvictPod | TransferLeadership;
   /** A broken pod that is evicted outside the budget, which must therefore not select it. */
   readonly exemptPod?: PodFacts;
@@ -84,7 +84,7 @@ function planReplacement(outdated: readonly RolloutStep[], rolling: RolloutConte
   // The controller's deletions are charged to no budget, so an eviction in any StatefulSet could be one too many.
   if (bypassedPods(rolling.context).length > 0) return {};
   const steps = inOrder(outdated, rolling);
-  const next = nextStep(steps, rolling);
+  const next = nextRolloutStep(steps, rolling);
   if (!next) return {};
   if (next.hold) return { next };
   const { step } = next;

@@ -12,7 +12,7 @@ import { dataChecks, describeVolatile, keepsNoData } from './data-checks.ts';
 import { wait } from './hold.ts';
 import type { Hold, PodChecks } from './hold.ts';
 import {
-  describeFailure,
+  describeUnhealthyPod,
   failedBesideQuorum,
   failingSinceOf,
   isBroken,
@@ -140,7 +140,7 @@ function quorumVerified({ pod }: RolloutStep, rolling: RolloutContext): Hold | u
 }
 
 function notInSecondCluster({ pod }: RolloutStep, rolling: RolloutContext): Hold | undefined {
-  return isInSecondCluster(pod.name, rolling) ? wait(describeFailure(pod.name, rolling)) : undefined;
+  return isInSecondCluster(pod.name, rolling) ? wait(describeUnhealthyPod(pod.name, rolling)) : undefined;
 }
 
 /** A stopped pod takes no part in a removal, which may need it back for a quorum. */
@@ -183,5 +183,5 @@ function isLive(name: string, rolling: RolloutContext): boolean {
 }
 
 function waitFor(failingPod: string, rolling: RolloutContext): Hold {
-  return { kind: 'wait', message: describeFailure(failingPod, rolling), failingPod };
+  return { kind: 'wait', message: describeUnhealthyPod(failingPod, rolling), failingPod };
 }

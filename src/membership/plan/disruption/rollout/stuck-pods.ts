@@ -10,7 +10,7 @@ import type { RolloutStep } from '../budget/outdated-pods.ts';
  * The pods that only a user can rid of a bad template: they block their rollout, and the guard replaces only the pods that it
  * holds. A template on which another pod is Ready is not known to be bad.
  */
-export function stuckPods(context: Context): readonly RolloutStep[] {
+export function podsStuckOnOldTemplate(context: Context): readonly RolloutStep[] {
   const { heldPods = [], releasedPods = [] } = context.facts.cluster.status.disruptionGuard ?? {};
   return knownSets(context)
     .flatMap((set) => blockerOf(set, context) ?? [])

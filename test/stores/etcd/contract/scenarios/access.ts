@@ -6,7 +6,7 @@ import { Sessions } from '../../../../../src/controller/admin/sessions.ts';
 import { createHttpClient } from '../../../../../src/http/client.ts';
 import { createClock } from '../../../../../src/ports/clock.ts';
 import type { TlsOptions } from '../../../../../src/ports/http.ts';
-import type { Session } from '../../../../../src/stores/common/driver.ts';
+import type { LoginSession } from '../../../../../src/stores/common/driver.ts';
 import { type Certificate, type CertificateOptions, certificate, selfSigned } from '../../../../ports/self-signed.ts';
 import { waitUntil } from '../../../../testbed/wait-until.ts';
 import { advised } from '../../../advised.ts';
@@ -19,7 +19,7 @@ const password = 'canary-password';
 const rootCa = selfSigned({ commonName: 'authority' });
 const both = ['serverAuth', 'clientAuth'] as const;
 
-function sessionsOf(username = 'root', given = password): (server: Server) => { readonly session: Session } {
+function sessionsOf(username = 'root', given = password): (server: Server) => { readonly session: LoginSession } {
   const sessions = new Sessions(createClock(), { username, password: given });
   return ({ name }) => ({ session: sessions.of({ name, uid: name }) });
 }
