@@ -245,7 +245,7 @@ export default {
     ),
     imports(['src/cli/**'], {
       regex:
-        '/(telemetry|policies|controller/(execute|queue|report|budgets))/|/(main|operator|options|controller|reconciler)\\.ts$',
+        '/(telemetry|policies|controller/(execute|queue|report|budgets))/|/(main|operator|options|controller|reconciler|decider)\\.ts$',
       message: "src/cli observes and decides with the operator's code, and imports nothing that acts.",
     }),
     imports(

@@ -14,7 +14,7 @@ import { Reconciler } from './reconciler.ts';
 import type { ReconcilerOptions } from './reconciler.ts';
 import type { StatusStore } from './report/status-store.ts';
 
-interface Dependencies extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'budgetWriter' | 'upkeep' | 'evictor'> {
+interface Dependencies extends Omit<ReconcilerOptions, 'remover' | 'executor' | 'upkeep' | 'evictor'> {
   readonly client: Pick<KubeClient, 'get' | 'create' | 'update' | 'delete' | 'updateScale' | 'evict'>;
   readonly statuses: StatusStore;
   readonly budgets: BudgetSource;
@@ -43,5 +43,5 @@ export function createReconciler(dependencies: Dependencies): Reconciler {
     evictor,
   });
   const upkeep = new BudgetUpkeep({ ...dependencies, budgetWriter });
-  return new Reconciler({ ...dependencies, remover, executor, budgetWriter, upkeep, evictor });
+  return new Reconciler({ ...dependencies, remover, executor, upkeep, evictor });
 }

@@ -1,7 +1,10 @@
+import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Decision } from '../../membership/decide.ts';
 import type { BudgetChange } from '../../membership/model/budget.ts';
 import type { Facts } from '../../membership/model/observation.ts';
 import { closing, closingOnChange } from '../../membership/plan/disruption/budget/closed-budget.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Caches } from '../cache/caches.ts';
 import type { MemoryStore } from '../cache/memory-store.ts';
 import { isReadable } from '../cache/projections.ts';
 import type { CachedCluster } from '../cache/projections.ts';
@@ -10,18 +13,30 @@ import type { BudgetScope } from './budget-scope.ts';
 import { usesBudgets } from './budget.ts';
 import type { CachedBudget } from './budget.ts';
 
+/** Milliseconds until a failed tightening is retried. */
+const tightenRetry = 1000;
+
 export interface BudgetUpkeepOptions {
+  readonly caches: Pick<Caches, 'cluster'>;
   readonly memories: MemoryStore;
   readonly observer: { withoutPoll(cluster: CachedCluster): Facts };
   readonly budgetWriter: {
     tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean>;
     isEcho(cluster: CachedCluster, budget: CachedBudget): boolean;
+    forget(key: string): void;
   };
   readonly clock: Pick<Clock, 'now'>;
   readonly isLeading: () => boolean;
 }
 
-/** What is done for a budget without an action. Tightening it cannot cost quorum, so it needs no confirmation. */
+interface Reportable {
+  /** Describes the budget as it is stored. */
+  readonly status: RaftClusterStatus;
+  /** Milliseconds until the write is retried. Infinity if none is outstanding. */
+  readonly retryAfter: number;
+}
+
+/** Tightens the disruption guard's PodDisruptionBudget. That cannot cost quorum, so it needs no confirmation. */
 export class BudgetUpkeep {
   readonly #options: BudgetUpkeepOptions;
   /** The writes that `closeOnChange` has begun, by key. */
@@ -40,28 +55,35 @@ export class BudgetUpkeep {
     const key = keyOf(cluster);
     const change = !this.#closings.has(key) && this.#changeFor(cluster, closingOnChange);
     if (!change) return;
-    const write = this.tighten(cluster, change).finally(() => this.#closings.delete(key));
+    const write = this.#tighten(cluster, change).finally(() => this.#closings.delete(key));
     this.#closings.set(key, write);
     await write;
   }
 
-  /** A decision during an event's write could neither repeat it nor report its failure. */
+  /** Waits for a write that a watch event began. A decision during it could neither repeat it nor report its failure. */
   async beforeDecision(cluster: CachedCluster): Promise<void> {
     await this.#closings.get(keyOf(cluster));
-    await this.closeOnChange(cluster);
+    await this.closeOnChange(this.#options.caches.cluster(cluster.namespace, cluster.name) ?? cluster);
+  }
+
+  /** Writes the decision's change of the budget, if it has one. */
+  async afterDecision(cluster: CachedCluster, decision: Decision): Promise<Reportable> {
+    const { status, statusOnceWritten = status, budgetChange } = decision;
+    if (budgetChange && !(await this.#tighten(cluster, budgetChange))) return { status, retryAfter: tightenRetry };
+    return { status: statusOnceWritten, retryAfter: Infinity };
   }
 
   /** While the store cannot be observed, no voter is known to be live. */
   async closeOnError<T>(cluster: CachedCluster, step: Promise<T>): Promise<T> {
     return step.catch(async (error: unknown) => {
       const change = this.#options.isLeading() && this.#changeFor(cluster, closing);
-      if (change) await this.tighten(cluster, change);
+      if (change) await this.#tighten(cluster, change);
       throw error;
     });
   }
 
   /** Returns whether the change is stored. */
-  async tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
+  async #tighten(cluster: CachedCluster, change: BudgetChange): Promise<boolean> {
     const { memories, clock, budgetWriter } = this.#options;
     const isPaused = clock.now().monotonic < (memories.get(cluster)?.refusedBudget?.until ?? -Infinity);
     return !isPaused && budgetWriter.tighten(cluster, change);
@@ -76,6 +98,10 @@ export class BudgetUpkeep {
     const { memories, budgetWriter } = this.#options;
     const isKnown = budgetWriter.isEcho(cluster, current) || isRecounted === true;
     return !isKnown || memories.get(cluster)?.awaitsBudget === true;
+  }
+
+  forget(key: string): void {
+    this.#options.budgetWriter.forget(key);
   }
 
   #changeFor(cluster: CachedCluster, rule: typeof closingOnChange): BudgetChange | undefined {

@@ -13,7 +13,7 @@ import type { Random } from '../../ports/random.ts';
 import type { CachedCluster, CachedPod } from '../cache/projections.ts';
 import { scopeOf } from './budget-scope.ts';
 import type { BudgetScope } from './budget-scope.ts';
-import { describeRefusal, knownBudgets, projectBudget, usesBudgets } from './budget.ts';
+import { describeRefusal, knownBudgets, projectBudget, guardsRollouts, usesBudgets } from './budget.ts';
 import type { BudgetSource, CachedBudget } from './budget.ts';
 import { PolicyProbe } from './policy-probe.ts';
 import { PvcWatch } from './pvc-watch.ts';
@@ -141,10 +141,6 @@ export class BudgetWatch implements BudgetSource {
       isSameBudget(previous.budget, current.budget) && previous.evictsUnready === current.evictsUnready;
     onChange({ namespace, uid: ownerUid, current, isRecounted });
   }
-}
-
-function guardsRollouts({ spec }: CachedCluster): boolean {
-  return !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
 }
 
 /** The health of a budget that no RaftCluster owns changes with every pod, and affects no decision. */

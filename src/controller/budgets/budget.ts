@@ -114,6 +114,10 @@ export function usesBudgets({ spec, status }: CachedCluster): boolean {
   return isEnabled || (!('invalid' in status) && status.disruptionGuard !== undefined);
 }
 
+export function guardsRollouts({ spec }: CachedCluster): boolean {
+  return !('invalid' in spec) && spec.disruptionGuard?.rollouts === true;
+}
+
 /** Splits the budgets of a namespace into the RaftCluster's own and those that conflict with it. */
 export function knownBudgets(
   cluster: CachedCluster,

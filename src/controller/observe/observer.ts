@@ -18,7 +18,7 @@ import { isSteady } from '../../membership/state/memory.ts';
 import type { Memory } from '../../membership/state/memory.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { AdminAccess } from '../admin/admin-access.ts';
-import { usesBudgets } from '../budgets/budget.ts';
+import { guardsRollouts, usesBudgets } from '../budgets/budget.ts';
 import type { BudgetSource } from '../budgets/budget.ts';
 import { requestedAt } from '../cache/annotation-keys.ts';
 import type { Caches } from '../cache/caches.ts';
@@ -267,10 +267,6 @@ export class Observer {
 
 function accessFacts({ tokenExpiresAt, certificates, probeFailure }: AdminAccess) {
   return { tokenExpiresAt, certificates: certificates.status, probeFailure };
-}
-
-function guardsRollouts({ spec }: ReadableCluster): boolean {
-  return spec.disruptionGuard?.rollouts === true;
 }
 
 function detectsLostDisks({ namespace, spec }: ReadableCluster): boolean {

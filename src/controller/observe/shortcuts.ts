@@ -23,10 +23,10 @@ import type { PollRequest } from './poller.ts';
 interface ShortcutOptions {
   readonly caches: Caches;
   readonly observer: Pick<Observer, 'withoutPoll' | 'again' | 'isSteady'>;
-  /** The other arguments of `decide`. */
-  readonly inputsOf: (cluster: CachedCluster) => [Memory, Moment, DecisionOptions];
-  /** Keeps the memory of a decision. It must be called in the same turn of the event loop. */
-  readonly remember: (cluster: CachedCluster, decided: Pick<Decision, 'memory'>) => void;
+  readonly decider: {
+    inputsOf(cluster: CachedCluster): [Memory, Moment, DecisionOptions];
+    remember(cluster: CachedCluster, decided: Pick<Decision, 'memory'>): void;
+  };
 }
 
 export interface Expected extends Intent {
@@ -59,11 +59,11 @@ export class Shortcuts {
    * reconcile takes the usual path and reports the status.
    */
   expectedIntent(cluster: ReadableCluster, { driver }: AdminAccess): Expected | undefined {
-    const { observer, inputsOf, remember } = this.#options;
-    const [memory, { monotonic: now }] = inputsOf(cluster);
+    const { observer, decider } = this.#options;
+    const [memory, { monotonic: now }] = decider.inputsOf(cluster);
     const { predictedRemoval } = memory;
     if (predictedRemoval && isDue(predictedRemoval, cluster, memory, now)) {
-      remember(cluster, { memory: { ...memory, predictedRemoval: undefined } });
+      decider.remember(cluster, { memory: { ...memory, predictedRemoval: undefined } });
       return predictedRemoval.intent;
     }
     // Only the usual poll compares copies.
@@ -75,7 +75,7 @@ export class Shortcuts {
 
   /**
    * Decides on the responses of a poll again, after this reconcile has written `status`, and perhaps the budget `written`.
-   * Undefined if only another poll can tell.
+   * Undefined if another poll is needed.
    */
   async decideAgain(
     polled: CachedState | FreshState,
@@ -83,21 +83,21 @@ export class Shortcuts {
     request: Request,
     written?: Budget,
   ): Promise<Repeated | undefined> {
-    const { observer, inputsOf, remember } = this.#options;
+    const { observer, decider } = this.#options;
     const cluster = this.#latest(polled.cluster);
     if (!cluster) return undefined;
-    const [memory] = inputsOf(cluster);
+    const [memory] = decider.inputsOf(cluster);
     if (isBusy(cluster.status, memory)) return undefined;
     const read = await observer.again(polled.observation, { ...request, cluster, memory });
     if (!read) return undefined;
     const observation = withBudget(read, written ?? ownBudgetIn(polled));
-    const decision = decide(observation, ...inputsOf(cluster));
+    const decision = decide(observation, ...decider.inputsOf(cluster));
     if (!agreesWith(status, decision)) return undefined;
-    remember(cluster, decision);
+    decider.remember(cluster, decision);
     return { observed: { observation, cluster }, decision };
   }
 
-  /** The same, only if the result is that nothing is left to do or to report. */
+  /** Decides again after a status write. Undefined unless nothing is left to do or to report. */
   async decideAtRest(polled: CachedState, first: Decision, request: Request): Promise<Repeated | undefined> {
     const cluster = this.#latest(polled.cluster);
     const isWritten = cluster !== undefined && cluster.resourceVersion !== polled.cluster.resourceVersion;

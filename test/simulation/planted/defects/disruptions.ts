@@ -63,9 +63,9 @@ const budgetDefects = [
     replace: 'admissionTimeout = 1000',
   }),
   defect('reports the intended budget', 'only the stored one is enforced', '55f', {
-    file: 'src/controller/reconciler.ts',
-    find: 'isBehind ? status : statusOnceWritten',
-    replace: 'statusOnceWritten',
+    file: 'src/controller/budgets/budget-upkeep.ts',
+    find: 'return { status, retryAfter',
+    replace: 'return { status: statusOnceWritten, retryAfter',
   }),
   defect('polls once a minute', 'a hung voter counts until the next poll', '55e', {
     file: 'src/api/spec-guards.ts',
