@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 
+import { withStuckPodAdvice } from '../../../../../src/membership/diagnose/guard/stuck-pod.ts';
 import type { PodFacts, SetFacts } from '../../../../../src/membership/model/observation.ts';
 import type { Cluster } from '../../../cluster.ts';
 import { deletingPvc } from '../../../storage.ts';
@@ -112,6 +113,23 @@ describe('the first step for a pod that fails on an old template is its restart'
     expect(evictionIn(guard)).toBe('arc-2 after 30s');
     expect(forStuckPod(guard)).toEqual([]);
   });
+});
+
+test('the advice for a Ready pod reads no other pod, because it runs for every member in every decision', () => {
+  const context = withReaders(guarded()).world.context();
+  const read = new Set<string>();
+  const pods = Object.assign(new Map(context.facts.pods), {
+    get(name: string) {
+      read.add(name);
+      return context.facts.pods.get(name);
+    },
+  });
+  const watched = { ...context, facts: { ...context.facts, pods } };
+
+  expect(withStuckPodAdvice('Live.', 'arc-0', watched)).toBe('Live.');
+  expect([...read]).toEqual(['arc-0']);
+  expect(withStuckPodAdvice('Not live.', 'read-1', watched)).not.toBe('Not live.');
+  expect([...read]).toContain('read-0');
 });
 
 describe('beside a single voter, the guard advises', () => {
