@@ -1,4 +1,5 @@
-import type { DiskFacts, PodDisk, PodFacts, UnknownDisk } from '../../src/membership/model/observation.ts';
+import type { DiskFacts, PodDisk, UnknownDisk } from '../../src/membership/model/disks.ts';
+import type { PodFacts } from '../../src/membership/model/observation.ts';
 
 /** The pods' disks. By default, each pod has its own volume. */
 export class Disks {

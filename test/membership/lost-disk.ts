@@ -1,4 +1,4 @@
-import type { PodDisk } from '../../src/membership/model/observation.ts';
+import type { PodDisk } from '../../src/membership/model/disks.ts';
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import { volumeOf } from './disks.ts';

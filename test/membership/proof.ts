@@ -1,5 +1,5 @@
 import type { Member, MemberRecord, View } from '../../src/membership/model/evidence.ts';
-import type { StoreTraits } from '../../src/membership/model/observation.ts';
+import type { StoreTraits } from '../../src/membership/model/store-traits.ts';
 import { advice } from '../../src/stores/etcd/driver.ts';
 
 /**

@@ -5,7 +5,8 @@ import { disksOfInterest, pvcsOfInterest, pvcsOfVoters } from '../../membership/
 import { areAllListed, pvcsOfUnlistedPods } from '../../membership/assess/unlisted-pods.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import type { DataComparison, DataPlacement, Reading } from '../../membership/model/evidence.ts';
-import type { DiskFacts, Facts } from '../../membership/model/observation.ts';
+import type { DiskFacts } from '../../membership/model/disks.ts';
+import type { Facts } from '../../membership/model/observation.ts';
 import type { PvcFacts } from '../../membership/model/storage.ts';
 import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';

@@ -5,11 +5,11 @@ import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import { symptom } from '../model/explanation.ts';
 import { desiredPodsOf } from '../model/observation.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { hasUnknownPod } from '../views/anonymous-members.ts';
 
-type Inputs = Pick<Context, 'facts' | 'settings' | 'raft'>;
+type Inputs = Pick<RemovalContext, 'facts' | 'settings' | 'raft'>;
 
 /** The verdict on an anonymous member as which no pod has responded. Undefined for any other member. */
 export function unknownPod({ id, address }: Target, context: Inputs): Refusal | undefined {

@@ -6,7 +6,7 @@ import type { Refusal } from '../model/check.ts';
 import { symptom } from '../model/explanation.ts';
 import { viewLabel } from '../model/identity.ts';
 import { isDesired } from '../model/observation.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import { isDeletedByLastStep } from '../state/planned-removal.ts';
 import { longestSilence, silenceIn } from '../state/signs-of-life.ts';
 import { delayStartOf, silenceTimerOf } from '../state/silence-timers.ts';
@@ -16,7 +16,7 @@ import { inNoOtherPod } from './anonymous-checks.ts';
 import { decommissionSpent } from './identity-checks.ts';
 
 /** Passes unless the member was seen to run a whole delay after its pod was deleted. Only `spec.decommission` overrides it. */
-export function notOutlived(target: Target, context: Context): Refusal | undefined {
+export function notOutlived(target: Target, context: RemovalContext): Refusal | undefined {
   const { id, podOrdinal, decommission } = target;
   if (context.memory.outlivedPods?.has(id) !== true || decommission === 'open') return undefined;
   if (decommission === 'honoured') return decommissionSpent;
@@ -29,7 +29,7 @@ export function notOutlived(target: Target, context: Context): Refusal | undefin
 }
 
 /** Passes if no pod responds as this member, and the leader has not heard from it just now. */
-export function notHeard(target: Target, { facts, memory, now }: Context): Refusal | undefined {
+export function notHeard(target: Target, { facts, memory, now }: RemovalContext): Refusal | undefined {
   const label = labelOf(target);
   const self = facts.readings.find(({ result }) => result.kind === 'view' && result.view.memberId === target.id);
   if (self) return refuse('Blocked', 'StillAlive', `Pod ${self.pod} still responds as member ${label}.`);
@@ -51,7 +51,7 @@ const freshSilence = 15_000;
  * Passes once the member's silence timer has run for the removal delay, and for `freshSilence` since the last break. During
  * a break, this passes when the delay would have ended, and `leaderAccepts` or `noHeartbeat` names the cause.
  */
-export function delayElapsed(target: Target, context: Context): Refusal | undefined {
+export function delayElapsed(target: Target, context: RemovalContext): Refusal | undefined {
   const { memory, settings, now } = context;
   const since = delayStartOf(target, memory);
   if (since === undefined) return refuse('Waiting', 'Settling', 'The absence timer has not started yet.');
@@ -66,7 +66,7 @@ export function delayElapsed(target: Target, context: Context): Refusal | undefi
 }
 
 /** A member may have been absent before its timer began, and a break in that time needs fresh silence too. */
-function watchedSince({ absenceKey }: Target, { memory: { absenceTimers, awake } }: Context): number {
+function watchedSince({ absenceKey }: Target, { memory: { absenceTimers, awake } }: RemovalContext): number {
   const absence = absenceTimers.get(absenceKey);
   if (!awake) return -Infinity;
   return absence?.mayBeOlder ? Math.max(awake.since, absence.since) : awake.since;
@@ -81,7 +81,7 @@ function causeOf({ formerDisk }: Target): string {
 }
 
 /** Adds that the removal delay is paused, if the member waits for it or for the store. A pause has no known end. */
-export function withPause(refusal: Refusal, target: Target, context: Context): Refusal {
+export function withPause(refusal: Refusal, target: Target, context: RemovalContext): Refusal {
   const { memory, settings, state } = context;
   const { verdict, reason, message } = refusal;
   // A moment without a verified leader may turn out to be no break.
@@ -96,7 +96,7 @@ export function withPause(refusal: Refusal, target: Target, context: Context): R
   return paused(`until the store has a verified leader (${state.problem.reason})`);
 }
 
-function describeWait(target: Target, delay: number, { memory, settings, raft }: Context): string {
+function describeWait(target: Target, delay: number, { memory, settings, raft }: RemovalContext): string {
   if (raft.configuration.some(({ id, neverRan }) => id === target.id && neverRan === true))
     return `The pod has not been created yet. Keeping its member for ${delay / 1000}s.`;
   const cause = causeOf(target);
@@ -107,7 +107,7 @@ function describeWait(target: Target, delay: number, { memory, settings, raft }:
 }
 
 /** Whether the operator's own scaling step deleted the member's pod, and the member stopped with it. */
-export function isPlannedDeletion(target: Target, { facts, settings, memory }: Context): boolean {
+export function isPlannedDeletion(target: Target, { facts, settings, memory }: RemovalContext): boolean {
   const { podOrdinal } = target;
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   return (
@@ -121,7 +121,7 @@ export function isPlannedDeletion(target: Target, { facts, settings, memory }: C
 const retryAfter = 5000;
 
 /** Passes if the current leader's own records show that the member has stopped, as far as the store keeps any. */
-export function noHeartbeat(target: Target, context: Context): Refusal | undefined {
+export function noHeartbeat(target: Target, context: RemovalContext): Refusal | undefined {
   const { state, memory, traits } = context;
   const { leader } = state;
   if (!leader) return undefined; // `leaderAccepts` reports this.
@@ -145,7 +145,7 @@ export function noHeartbeat(target: Target, context: Context): Refusal | undefin
 }
 
 /** Without any record, only the absence of the member's own pod shows that it has stopped. */
-function withoutRecords(target: Target, leader: string, context: Context): Refusal | undefined {
+function withoutRecords(target: Target, leader: string, context: RemovalContext): Refusal | undefined {
   const { id, pod, formerDisk } = target;
   const label = labelOf(target);
   if (isConfusable(target, context.raft)) {
@@ -163,6 +163,6 @@ function withoutRecords(target: Target, leader: string, context: Context): Refus
 }
 
 /** If another member has the same name, it is unknown which one lost its pod, unless `spec.decommission` says so. */
-function isConfusable({ id, name, decommission }: Target, { configuration }: Context['raft']): boolean {
+function isConfusable({ id, name, decommission }: Target, { configuration }: RemovalContext['raft']): boolean {
   return decommission !== 'open' && configuration.some((other) => other.name === name && other.id !== id);
 }

@@ -1,11 +1,12 @@
 import type { Memory } from '../state/memory.ts';
-import type { Facts, PodDisk } from '../model/observation.ts';
+import type { PodDisk } from '../model/disks.ts';
+import type { RemovalFacts } from '../model/observation.ts';
 import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import type { Target } from '../state/target.ts';
 
 interface Inputs {
-  readonly facts: Facts;
+  readonly facts: RemovalFacts;
   /** A running timer means that this process has watched the disk since it was lost. */
   readonly memory: Pick<Memory, 'absenceTimers'>;
 }
@@ -42,7 +43,7 @@ function kept(pod: string | undefined, why: string): Refusal {
 }
 
 /** The current pod's disk, or why it is unknown. */
-function diskOf({ pod: name }: Target, { pods, disks }: Facts): PodDisk | string {
+function diskOf({ pod: name }: Target, { pods, disks }: RemovalFacts): PodDisk | string {
   const pod = pods.get(String(name));
   const disk = disks?.pods.get(String(name));
   if (disk && 'unknown' in disk) return disk.unknown;

@@ -6,15 +6,15 @@ import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 import { candidateOrdinalsOf, memberNameFor, podInAddress, podOrdinalsOf } from '../model/identity.ts';
 import { podName } from '../model/observation.ts';
-import type { Facts, PodOrdinal } from '../model/observation.ts';
+import type { RemovalFacts, PodOrdinal } from '../model/observation.ts';
 import type { Settings, MemberSet } from '../model/settings.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { ordinalIn } from '../views/responses.ts';
 import { unknownPod } from './anonymous-checks.ts';
 
 /** Passes if the member's name maps to one ordinal, its address agrees, and a pod has confirmed the ID template. */
-export function identity(target: Target, context: Context): Refusal | undefined {
+export function identity(target: Target, context: RemovalContext): Refusal | undefined {
   const { name, decommission } = target;
   const { settings } = context;
   const podOrdinals = decommission === 'open' ? candidateOrdinalsOf(name, settings) : podOrdinalsOf(name, settings);
@@ -28,7 +28,7 @@ export function identity(target: Target, context: Context): Refusal | undefined 
 }
 
 /** If two members share a name, `spec.decommission` must list the ID. */
-function uniqueName({ id, name }: Target, { settings, raft: { configuration } }: Context): Refusal | undefined {
+function uniqueName({ id, name }: Target, { settings, raft: { configuration } }: RemovalContext): Refusal | undefined {
   const others = configuration.filter((member) => member.name === name && member.id !== id);
   if (others.length === 0 || settings.decommission.includes(id)) return undefined;
   const ids = [id, ...others.map((other) => other.id)].toSorted().join(' and ');
@@ -72,7 +72,10 @@ function addressMismatch(target: Target, { set, ordinal }: PodOrdinal, settings:
 }
 
 /** Refuses if the template is wrong for this StatefulSet, or has never been confirmed. */
-function templateMismatch(podOrdinal: PodOrdinal, { settings, raft, acceptedSets }: Context): Refusal | undefined {
+function templateMismatch(
+  podOrdinal: PodOrdinal,
+  { settings, raft, acceptedSets }: RemovalContext,
+): Refusal | undefined {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the ordinal belongs to a StatefulSet of the spec
   const { template } = settings.statefulSets.find(({ set }) => set === podOrdinal.set) as MemberSet;
   const stranger = raft.misnamed.find(({ pod }) => ordinalIn(podOrdinal.set, pod) !== undefined);
@@ -100,18 +103,21 @@ export function describeMisnamed(pod: string, name: string, template: string): E
  * store, which must never have two removals in flight, so the newer one removes no member at all. `spec.decommission`
  * does not override this: the entry can be added to the older RaftCluster.
  */
-export function soleOwner(_: Target, { facts, settings }: Context): Refusal | undefined {
+export function soleOwner(_: Target, { facts, settings }: RemovalContext): Refusal | undefined {
   const conflict = conflictIn(facts, settings);
   return conflict === undefined ? undefined : refuse('Blocked', 'TargetConflict', conflict);
 }
 
-export function conflictIn(facts: Facts, settings: Settings): Explanation | undefined {
+export function conflictIn(facts: RemovalFacts, settings: Settings): Explanation | undefined {
   const rival = describeRival(facts, settings);
   return rival && sentences(rival, symptom({ kind: 'StatefulSetShared' }));
 }
 
 /** Describes an older RaftCluster that lists a StatefulSet of this one. At equal age, the smaller name is older. */
-export function describeRival({ cluster, otherClusters }: Facts, { statefulSets }: Settings): string | undefined {
+export function describeRival(
+  { cluster, otherClusters }: RemovalFacts,
+  { statefulSets }: Settings,
+): string | undefined {
   if (otherClusters.length === 0) return undefined;
   const [oldest] = otherClusters
     .filter((rival) => isOlder(rival, cluster) && statefulSets.some(({ set }) => rival.sets.includes(set)))

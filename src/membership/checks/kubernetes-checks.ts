@@ -3,8 +3,8 @@ import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import { symptom } from '../model/explanation.ts';
 import { inRange } from '../model/observation.ts';
-import type { SetFacts } from '../model/observation.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalSetFacts } from '../model/observation.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { isHibernating } from '../views/hibernation.ts';
 import { decommissionSpent } from './identity-checks.ts';
@@ -16,7 +16,7 @@ import { decommissionSpent } from './identity-checks.ts';
  */
 export function outOfRange(
   { id, podOrdinal, decommission, formerDisk }: Target,
-  { facts, settings, acceptedSets }: Pick<Context, 'facts' | 'settings' | 'acceptedSets'>,
+  { facts, settings, acceptedSets }: Pick<RemovalContext, 'facts' | 'settings' | 'acceptedSets'>,
 ): Refusal | undefined {
   if (!podOrdinal) return undefined;
   const set = facts.sets.get(podOrdinal.set);
@@ -38,14 +38,14 @@ export function outOfRange(
   return refuse('Blocked', 'TargetReplaced', message);
 }
 
-function rangeOf({ start, replicas }: SetFacts): string {
+function rangeOf({ start, replicas }: RemovalSetFacts): string {
   return replicas === 1 ? `ordinal ${start}` : `ordinals ${start} to ${start + replicas - 1}`;
 }
 
 /** The first pod of a store bootstraps a second cluster if it returns empty and is not a member. */
 export function unprotected(
   { podOrdinal, decommission, formerDisk }: Target,
-  { settings }: Context,
+  { settings }: RemovalContext,
 ): Refusal | undefined {
   if (!podOrdinal || decommission === 'open') return undefined;
   const target = settings.statefulSets.find(({ set }) => set === podOrdinal.set);
@@ -59,7 +59,7 @@ export function unprotected(
 }
 
 /** Passes once the StatefulSet controller has observed the latest spec, and creates no more pods for an older one. */
-export function specObserved({ podOrdinal }: Target, { facts }: Pick<Context, 'facts'>): Refusal | undefined {
+export function specObserved({ podOrdinal }: Target, { facts }: Pick<RemovalContext, 'facts'>): Refusal | undefined {
   const set = podOrdinal && facts.sets.get(podOrdinal.set);
   if (set === undefined || set === 'absent' || set.observedGeneration >= set.generation) return undefined;
   return refuse(
@@ -75,7 +75,7 @@ export function specObserved({ podOrdinal }: Target, { facts }: Pick<Context, 'f
  */
 export function podGone(
   { id, pod, decommission, formerDisk }: Target,
-  { facts, raft }: Pick<Context, 'facts' | 'raft'>,
+  { facts, raft }: Pick<RemovalContext, 'facts' | 'raft'>,
 ): Refusal | undefined {
   if (pod === undefined) return undefined;
   const found = facts.pods.get(pod);
@@ -88,13 +88,13 @@ export function podGone(
     : refuse('Waiting', 'PodPresent', `Pod ${pod} still exists.`);
 }
 
-function respondsAsOtherMember(id: string, pod: string, { newest }: Context['raft']): boolean {
+function respondsAsOtherMember(id: string, pod: string, { newest }: RemovalContext['raft']): boolean {
   const result = newest.get(pod)?.result;
   return result?.kind === 'view' && result.view.memberId !== id;
 }
 
 /** The cluster hibernates if all its StatefulSets are at 0. Only some at 0 is a scale-down. */
-export function notHibernating(_: Target, { facts, settings }: Context): Refusal | undefined {
+export function notHibernating(_: Target, { facts, settings }: RemovalContext): Refusal | undefined {
   if (!isHibernating(facts, settings)) return undefined;
   return refuse('Blocked', 'Hibernating', 'All StatefulSets of the cluster are scaled to 0.');
 }

@@ -3,12 +3,12 @@ import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import { isVerified } from '../state/removal-progress.ts';
 import { hour, recentStart } from '../state/removal-history.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { isDesired } from '../model/observation.ts';
 import { labelIn } from '../model/identity.ts';
 
-export function backoff({ id }: Target, { memory, now }: Context): Refusal | undefined {
+export function backoff({ id }: Target, { memory, now }: RemovalContext): Refusal | undefined {
   const failure = memory.failures.get(id);
   if (!failure || now.monotonic >= failure.backoffUntil) return undefined;
   const times = failure.count === 1 ? 'once' : `${failure.count} times`;
@@ -20,7 +20,7 @@ export function backoff({ id }: Target, { memory, now }: Context): Refusal | und
  * Uses wall time, so that the limit survives a restart. Only voter removals count against a dead voter: otherwise four
  * read replicas could use up the hour while two dead voters stay. All removals count against a non-voter.
  */
-export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {
+export function hourlyLimit({ kind }: Target, { facts, settings, now }: RemovalContext): Refusal | undefined {
   if (kind === 'leftover') return undefined;
   const { removal, removals = [] } = facts.cluster.status;
   const sent = removal?.phase === 'Removing' ? [...removals, removal] : removals;
@@ -36,12 +36,12 @@ export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context)
   return refuse('Waiting', 'BudgetSpent', spent, now.monotonic + frees - now.wall);
 }
 
-export function nothingInFlight(target: Target, context: Context): Refusal | undefined {
+export function nothingInFlight(target: Target, context: RemovalContext): Refusal | undefined {
   return waitForInFlight(context) ?? awaitsRestore(target, context);
 }
 
 /** Planned scaling restores no pod whose data a pending removal would drop. Its member must stay meanwhile. */
-function awaitsRestore({ podOrdinal }: Target, context: Context): Refusal | undefined {
+function awaitsRestore({ podOrdinal }: Target, context: RemovalContext): Refusal | undefined {
   const { facts, settings, pendingRemovals } = context;
   const set = settings.size && facts.sets.get(settings.size.set);
   const isHarmless = dataPolicyOf(context).lostToLateRemoval === undefined;
@@ -52,7 +52,7 @@ function awaitsRestore({ podOrdinal }: Target, context: Context): Refusal | unde
 }
 
 /** Passes if no membership change is in flight, including any that an earlier operator process sent. */
-export function waitForInFlight(context: Context): Refusal | undefined {
+export function waitForInFlight(context: RemovalContext): Refusal | undefined {
   const { inFlight, removalProgress, pendingRemovals, raft, memory, now } = context;
   const { quietUntil, learnerChange } = memory;
   if (removalProgress.kind === 'inFlight' && isVerified(removalProgress))
@@ -79,7 +79,7 @@ export function waitForInFlight(context: Context): Refusal | undefined {
   );
 }
 
-export function automatic(_: Target, { settings }: Context): Refusal | undefined {
+export function automatic(_: Target, { settings }: RemovalContext): Refusal | undefined {
   if (settings.automatic) return undefined;
   return refuse('Blocked', 'ObserveOnly', 'The member is ready for removal, but spec.removal.mode is Observe.');
 }

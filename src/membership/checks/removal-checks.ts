@@ -7,7 +7,7 @@ import { automatic, backoff, hourlyLimit, nothingInFlight } from './pace-checks.
 import { leaderAccepts, minVoters, notLeader, quorumKept, viewsAgree } from './store-checks.ts';
 import { refuse } from '../model/check.ts';
 import type { CheckTable, Refusal } from '../model/check.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import { silenceTimerOf } from '../state/silence-timers.ts';
 import type { Target } from '../state/target.ts';
 
@@ -41,14 +41,14 @@ export const removalChecks = [
   ['hourlyLimit', hourlyLimit],
   ['nothingInFlight', nothingInFlight],
   ['automatic', automatic],
-] as const satisfies CheckTable<Target, Context>;
+] as const satisfies CheckTable<Target, RemovalContext>;
 
 /**
  * Whether the member's pod is scaled away and deleted, and the removal delay has elapsed, even if another check blocks
  * the removal. After a planned step the store may take longer to notice. That is expected, so the member is not
  * reported as dead until then.
  */
-export function isDead(target: Target, context: Context): boolean {
+export function isDead(target: Target, context: RemovalContext): boolean {
   // A member that was dead may have returned under an address in another cluster.
   if (!target.podOrdinal && target.decommission !== 'open') return false;
   const goneChecks = [outOfRange, specObserved, podGone, notHibernating, notOutlived, notHeard];
@@ -64,6 +64,6 @@ export function isDead(target: Target, context: Context): boolean {
 }
 
 /** An invalid spec never reaches the checks: see `invalidSpecStatus`. */
-function notDeleting(_: Target, { facts }: Context): Refusal | undefined {
+function notDeleting(_: Target, { facts }: RemovalContext): Refusal | undefined {
   return facts.cluster.deleting ? refuse('Blocked', 'InvalidSpec', 'The RaftCluster is being deleted.') : undefined;
 }

@@ -5,8 +5,8 @@ import { refuse } from '../model/check.ts';
 import type { Refusal } from '../model/check.ts';
 import { symptom } from '../model/explanation.ts';
 import { viewLabel } from '../model/identity.ts';
-import type { StoreTraits } from '../model/observation.ts';
-import type { Context } from '../state/context.ts';
+import type { StoreTraits } from '../model/store-traits.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { isTerminating } from '../views/raft-state.ts';
 import { unsupportedIn } from '../views/replicas.ts';
@@ -27,7 +27,10 @@ export const cannotRemoveMessages = {
 } as const;
 
 /** Passes if `clusterState` has a verified leader that is not terminating and would accept the request. */
-export function leaderAccepts(_: Target, { state, raft, facts, settings, traits }: Context): Refusal | undefined {
+export function leaderAccepts(
+  _: Target,
+  { state, raft, facts, settings, traits }: RemovalContext,
+): Refusal | undefined {
   const { leader, problem } = state;
   if (problem) return refuse('Blocked', problem.reason, problem.message);
   if (leader && isTerminating(facts, leader.pod)) {
@@ -46,11 +49,11 @@ export function leaderAccepts(_: Target, { state, raft, facts, settings, traits 
 }
 
 /** Passes if the configuration is committed and no node contradicts it. Live voters show it by definition. */
-export function viewsAgree(_: Target, { state: { disagreement } }: Context): Refusal | undefined {
+export function viewsAgree(_: Target, { state: { disagreement } }: RemovalContext): Refusal | undefined {
   return disagreement && refuse('Blocked', disagreement.reason, disagreement.message);
 }
 
-export function quorumKept(target: Target, { raft }: Context): Refusal | undefined {
+export function quorumKept(target: Target, { raft }: RemovalContext): Refusal | undefined {
   const { id } = target;
   const others = [...raft.stayingVoters].filter((live) => live !== id).length;
   if (others >= raft.quorum) return undefined;
@@ -64,7 +67,7 @@ export function quorumKept(target: Target, { raft }: Context): Refusal | undefin
  * Also compares pods: a decommissioned ID may map to the leader's pod, which responds under another ID. Only another
  * leader could remove it.
  */
-export function notLeader(target: Target, { raft: { leader } }: Context): Refusal | undefined {
+export function notLeader(target: Target, { raft: { leader } }: RemovalContext): Refusal | undefined {
   const { id, pod } = target;
   if (leader?.view.memberId !== id && (pod === undefined || leader?.pod !== pod)) return undefined;
   return refuse(
@@ -74,7 +77,7 @@ export function notLeader(target: Target, { raft: { leader } }: Context): Refusa
   );
 }
 
-export function minVoters(target: Target, { raft: { voters }, settings }: Context): Refusal | undefined {
+export function minVoters(target: Target, { raft: { voters }, settings }: RemovalContext): Refusal | undefined {
   const left = voters.length - 1;
   if (target.kind !== 'voter' || left >= settings.minVoters) return undefined;
   const message = `Removing ${labelOf(target)} would reduce the voters to ${left}, below spec.removal.minVoters (${settings.minVoters}).`;

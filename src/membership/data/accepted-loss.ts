@@ -2,10 +2,10 @@ import { fromParts, partsOf, sentences } from '../../api/advice/text.ts';
 import { symptom } from '../model/explanation.ts';
 import type { Explanation, SymptomPart } from '../model/explanation.ts';
 import { hashDigits, shortHash } from '../model/short-hash.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 
-type DepartureInputs = Pick<Context, 'facts' | 'memory'>;
+type DepartureInputs = Pick<RemovalContext, 'facts' | 'memory'>;
 
 /**
  * Identifies one absence of a member's pod, so that accepting its data loss cannot apply to a later one. The ID has the form
@@ -27,7 +27,7 @@ export function departureId(target: Target, { facts, memory }: DepartureInputs):
   return isCurrent ? published : idWith(shortHash(String(timer.since)));
 }
 
-export function isAccepted(departure: string | undefined, { settings }: Pick<Context, 'settings'>): boolean {
+export function isAccepted(departure: string | undefined, { settings }: Pick<RemovalContext, 'settings'>): boolean {
   return departure !== undefined && settings.acceptDataLoss.includes(departure);
 }
 

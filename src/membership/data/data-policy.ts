@@ -2,14 +2,14 @@ import type { Refusal } from '../model/check.ts';
 import type { Explanation } from '../model/explanation.ts';
 import type { PodFacts, SetFacts } from '../model/observation.ts';
 import type { FinishedRemoval } from '../model/records.ts';
-import type { Context } from '../state/context.ts';
+import type { Context, RemovalContext } from '../state/context.ts';
 import type { Memory } from '../state/memory.ts';
 import type { Target } from '../state/target.ts';
 
-export type DataInputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits'>;
+export type DataInputs = Pick<RemovalContext, 'facts' | 'settings' | 'raft' | 'traits'>;
 
-/** The one thing that is remembered: copies that differed hold their pods until they are seen to be equal. */
-export type StopInputs = DataInputs & Pick<Context, 'memory'>;
+/** Includes the memory, because copies that differed hold their pods until they are seen to be equal. */
+export type StopInputs = DataInputs & Pick<RemovalContext, 'memory'>;
 
 /**
  * Everything that depends on where a store keeps its data. The operator and the plugin both use it, and no code outside this
@@ -19,12 +19,16 @@ export interface DataPolicy {
   // What to read.
 
   /** Whether this observation needs the store's shard placement. */
-  readonly needsShards: (inputs: DataInputs) => boolean;
+  readonly needsShards: (inputs: Pick<Context, keyof DataInputs>) => boolean;
 
   // What stopping a pod risks.
 
   /** What a restart of the pod would lose, even beside a quorum. With `isVolatile` it returns with an empty data directory. */
-  readonly stopRisks: (pod: PodFacts, isVolatile: boolean, inputs: StopInputs) => readonly StopRisk[];
+  readonly stopRisks: (
+    pod: PodFacts,
+    isVolatile: boolean,
+    inputs: Pick<Context, keyof StopInputs>,
+  ) => readonly StopRisk[];
   /** What scaling the member's pod away would lose or make unreachable. Includes `removalRisk`. */
   readonly scaleDownRisk: (target: Target, inputs: DataInputs) => Explanation | undefined;
   /** Whether advice may suggest replacing a pod's volume. */
@@ -37,11 +41,15 @@ export interface DataPolicy {
   /** A risk that blocks nothing, but that a user should know before the removal. */
   readonly removalWarning: (target: Target, inputs: DataInputs) => Explanation | undefined;
   /** Refuses a removal that has a risk, unless a user accepted it. `pace` says why no action could start now. */
-  readonly refuseRemoval: (target: Target, context: Context, pace: () => Refusal | undefined) => Refusal | undefined;
+  readonly refuseRemoval: (
+    target: Target,
+    context: RemovalContext,
+    pace: () => Refusal | undefined,
+  ) => Refusal | undefined;
   /** The ID with which a user accepts the loss. Undefined if there is nothing to accept. */
-  readonly departureId: (target: Target, context: Context) => string | undefined;
+  readonly departureId: (target: Target, context: RemovalContext) => string | undefined;
   /** When the store may delete what a member left behind, in wall milliseconds. `late` is a removal that took effect late. */
-  readonly expiryOf: (id: string, context: Context, late?: FinishedRemoval) => number | undefined;
+  readonly expiryOf: (id: string, context: RemovalContext, late?: FinishedRemoval) => number | undefined;
   /** What a member would lose if it returned and a late request then removed it, such as `streams`. */
   readonly lostToLateRemoval: string | undefined;
 
@@ -83,7 +91,7 @@ interface EvacuationPolicy {
   /** Why the data of these members, whose pods stop in this order, may not fit on the others. */
   readonly refuseScaleDown: (stopping: readonly Target[], inputs: DataInputs) => Refusal | undefined;
   /** The progress of every leaving member that may hold data. Undefined if there is none. */
-  readonly track: (inputs: DataInputs & Pick<Context, 'now'>, memory: Memory) => Memory['evacuations'];
+  readonly track: (inputs: DataInputs & Pick<RemovalContext, 'now'>, memory: Memory) => Memory['evacuations'];
 }
 
 export interface SafeSize {

@@ -8,7 +8,7 @@ import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 import { isDesired } from '../model/observation.ts';
 import type { UserCommand } from '../model/user-command.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import { longestSilence } from '../state/signs-of-life.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
@@ -39,12 +39,12 @@ const manualMoveChecks = evacuationChecks.filter(([name]) => name !== 'versionEv
 const manualStepChecks = manualMoveChecks.filter(([name]) => name !== 'allMovable');
 
 /** The store's word for a replica group. */
-export function nounOf({ traits: { data } }: Pick<Context, 'traits'>): string {
+export function nounOf({ traits: { data } }: Pick<RemovalContext, 'traits'>): string {
   return data.kind === 'replicas' ? data.noun : 'group';
 }
 
 /** The groups that an evacuation would start to move. The others are moving already. */
-export function groupsToMove({ id }: Target, { facts }: Pick<Context, 'facts'>): readonly ReplicaGroup[] {
+export function groupsToMove({ id }: Target, { facts }: Pick<RemovalContext, 'facts'>): readonly ReplicaGroup[] {
   const holdings = holdingsOf(id, facts);
   return holdings.kind === 'known' ? holdings.groups.filter(({ assigned }) => assigned.includes(id)) : [];
 }

@@ -1,12 +1,12 @@
 import { waitKinds } from '../../api/deadlines.ts';
 import { podName } from '../model/observation.ts';
 import { groupCountOf, holdingsOf } from '../views/replicas.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Evacuation, Memory } from '../state/memory.ts';
 import { memberTarget } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 
-type Inputs = Pick<Context, 'facts' | 'settings' | 'raft' | 'traits' | 'now'>;
+type Inputs = Pick<RemovalContext, 'facts' | 'settings' | 'raft' | 'traits' | 'now'>;
 
 /** How long an evacuation may go without moving a group before it is reported as blocked. Milliseconds. */
 export const evacuationDeadline = waitKinds.Evacuation.after;
@@ -44,7 +44,10 @@ function groupNamesOf(id: string, facts: Inputs['facts']): ReadonlySet<string> |
 }
 
 /** The groups that the store has placed on the member since its evacuation began. */
-export function arrivalsOn({ id }: Target, { facts, memory }: Pick<Context, 'facts' | 'memory'>): readonly string[] {
+export function arrivalsOn(
+  { id }: Target,
+  { facts, memory }: Pick<RemovalContext, 'facts' | 'memory'>,
+): readonly string[] {
   const evacuation = memory.evacuations?.get(id);
   const held = groupNamesOf(id, facts);
   return evacuation?.wasRequested === true && evacuation.original && held

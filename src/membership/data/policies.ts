@@ -1,5 +1,5 @@
-import type { DataLocation } from '../model/observation.ts';
-import type { Context } from '../state/context.ts';
+import type { DataLocation } from '../model/store-traits.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { DataPolicy } from './data-policy.ts';
 import { filesPolicy } from './files.ts';
 import { logOnlyPolicy } from './log-only.ts';
@@ -9,7 +9,7 @@ import { shardsPolicy } from './shards.ts';
 /** Every reconcile needs its policy many times. */
 const known = new WeakMap<DataLocation, DataPolicy>();
 
-export function dataPolicyOf({ traits: { data } }: Pick<Context, 'traits'>): DataPolicy {
+export function dataPolicyOf({ traits: { data } }: Pick<RemovalContext, 'traits'>): DataPolicy {
   const policy = known.get(data) ?? policyFor(data);
   known.set(data, policy);
   return policy;

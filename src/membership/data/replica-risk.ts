@@ -6,7 +6,7 @@ import { symptom } from '../model/explanation.ts';
 import type { Explanation } from '../model/explanation.ts';
 import { podOrdinalOf } from '../model/identity.ts';
 import type { Size } from '../model/symptoms.ts';
-import type { Context } from '../state/context.ts';
+import type { RemovalContext } from '../state/context.ts';
 import type { Target } from '../state/target.ts';
 import { withFact } from '../views/quotation.ts';
 import { cannotRemoveIn, holdingsOf } from '../views/replicas.ts';
@@ -35,14 +35,14 @@ export function replicaRisk(target: Target, context: DataInputs): Explanation | 
  * The state of an evacuation that is not blocked. `wait` is what it waits for before it can start. Past the deadline it is
  * reported as blocked, but continues.
  */
-export function evacuationState(target: Target, wait: Refusal | undefined, context: Context): Refusal {
+export function evacuationState(target: Target, wait: Refusal | undefined, context: RemovalContext): Refusal {
   const message = wait?.message ?? describeMoves(target, context);
   if (context.now.monotonic < evacuationDueAt(target, context.memory)) return refuse('Waiting', 'DataAtRisk', message);
   const stuck = `No ${nounOf(context)} has moved for ${evacuationDeadline / 60_000} minutes.`;
   return refuse('Blocked', 'DataAtRisk', text`${message} ${stuck}`);
 }
 
-function describeMoves(target: Target, context: Context): Explanation {
+function describeMoves(target: Target, context: RemovalContext): Explanation {
   const { id } = target;
   const { facts, memory } = context;
   const failure = memory.lastEvacuation?.member === id ? memory.lastEvacuation.failure : undefined;
@@ -60,7 +60,11 @@ function describeMoves(target: Target, context: Context): Explanation {
 }
 
 /** Why a dead member's replicas have not moved yet. The loss is offered only once the operator can do no more. */
-export function replicasFirst(target: Target, context: Context, pace: () => Refusal | undefined): Refusal | undefined {
+export function replicasFirst(
+  target: Target,
+  context: RemovalContext,
+  pace: () => Refusal | undefined,
+): Refusal | undefined {
   const risk = replicaRisk(target, context);
   if (risk === undefined) return versionRemoves(context);
   // A version that cannot evacuate also damages the groups that stay, which no user can be expected to accept.

@@ -1,5 +1,6 @@
 import { inRange, podName } from '../model/observation.ts';
-import type { PodDisk, PodFacts, SetFacts, UnknownDisk } from '../model/observation.ts';
+import type { PodDisk, UnknownDisk } from '../model/disks.ts';
+import type { PodFacts, SetFacts } from '../model/observation.ts';
 
 /**
  * Since when an ordinal has been out of range with its pod deleted, without interruption. It uses only Kubernetes facts

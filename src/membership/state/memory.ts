@@ -12,10 +12,14 @@ import type { SilenceTimers } from './silence-timers.ts';
  * What the operator remembers about one RaftCluster between decisions. It is kept only in memory and is bound to the
  * UID. All times are monotonic milliseconds. Losing it in a restart or a change of leader costs time, never safety.
  */
-export interface Memory {
+export interface Memory extends RemovalMemory, ScalingMemory, ReplicaMemory, BudgetMemory, RolloutMemory {
   readonly uid: string;
-  /** Nothing is sent before this time, because a removal from an earlier operator process may still take effect. */
-  readonly quietUntil: number;
+  /** A problem that is polled more often than the poll interval. */
+  readonly unsettled: Unsettled | undefined;
+}
+
+/** For removing dead voters. Every RaftCluster uses these, and the other groups serve optional features. */
+interface RemovalMemory {
   readonly absenceTimers: AbsenceTimers;
   readonly silenceTimers: SilenceTimers;
   readonly awake: Awake | undefined;
@@ -23,11 +27,19 @@ export interface Memory {
   readonly outlivedPods?: ReadonlySet<string> | undefined;
   /** Since when each node has claimed leadership in a term below the highest, by `claimKey`. */
   readonly staleClaims: ReadonlyMap<string, number>;
-  /** By member id. */
-  readonly failures: ReadonlyMap<string, FailedRemovals>;
+  /** The next removal, as the last decision predicted it. It only schedules a confirmation, and no check reads it. */
+  readonly predictedRemoval: PredictedRemoval | undefined;
+  /** Nothing is sent before this time, because a removal from an earlier operator process may still take effect. */
+  readonly quietUntil: number;
   readonly attempt: RemovalAttempt | undefined;
   /** For each removal without a response, by `startedAt`: since when its receiver has been responding or gone, or Infinity. */
   readonly receivers?: ReadonlyMap<string, number> | undefined;
+  /** By member ID. */
+  readonly failures: ReadonlyMap<string, FailedRemovals>;
+}
+
+/** For scaling through `spec.replicas`, and adding members. */
+interface ScalingMemory {
   /** Why the last scaling step was refused, its target replicas, when it may be retried, and since when the store refuses it. */
   readonly refusedStep?:
     | (RefusedRequest<Explanation> & { readonly to: number; readonly since?: number; readonly isLasting?: boolean })
@@ -38,6 +50,10 @@ export interface Memory {
   readonly unstartedLearners: ReadonlyMap<string, number>;
   /** The last request to transfer leadership. */
   readonly leadershipTransfer?: { readonly from: string; readonly at: number } | undefined;
+}
+
+/** For stores whose members hold replicas of other Raft groups, such as NATS streams. */
+interface ReplicaMemory {
   /** The leaving members that may still hold replicas, by ID. */
   readonly evacuations?: ReadonlyMap<string, Evacuation> | undefined;
   /** The last request to evacuate a member, and why it failed. */
@@ -45,25 +61,29 @@ export interface Memory {
   /** Since when each live member has had a problem with its replicas, by ID. */
   readonly replicaProblems?: ReadonlyMap<string, { readonly problem: string; readonly since: number }> | undefined;
   readonly copies?: CopyHistory | undefined;
+}
+
+/** For the disruption guard's PodDisruptionBudget. */
+interface BudgetMemory {
   /** A write of the PodDisruptionBudget has not ended yet. */
   readonly isWritingBudget?: boolean | undefined;
   /** Unfinished work may wait for the PodDisruptionBudget to be written, or for its status. */
   readonly awaitsBudget?: true | undefined;
   /** The last write of the PodDisruptionBudget failed. */
   readonly refusedBudget?: RefusedRequest | undefined;
+}
+
+/** For guarded rollouts. */
+interface RolloutMemory {
   readonly refusedEviction?: RefusedRequest | undefined;
   /** The controller of this StatefulSet could not be woken. `at` is the first failure, in wall milliseconds. */
   readonly refusedWake?: { readonly set: string; readonly cause: string; readonly at: number } | undefined;
-  /** Since when each pod has been failing, by pod and symptom. Only with guarded rollouts. */
+  /** Since when each pod has been failing, by pod and symptom. */
   readonly failingSince?: ReadonlyMap<string, number> | undefined;
   /** The UID of the broken pod that may be evicted outside the budget. */
   readonly exemptPod?: string | undefined;
   /** Since when a guarded rollout has replaced no pod. */
   readonly rolloutWait?: Unsettled | undefined;
-  /** A problem that is polled more often than the poll interval. */
-  readonly unsettled: Unsettled | undefined;
-  /** The next removal, as the last decision predicted it. It only schedules a confirmation, and no check reads it. */
-  readonly predictedRemoval: PredictedRemoval | undefined;
 }
 
 export interface Evacuation {
@@ -79,8 +99,8 @@ export interface Evacuation {
   readonly original: ReadonlySet<string> | undefined;
 }
 
-interface RefusedRequest<Words = string> {
-  readonly message: Words;
+interface RefusedRequest<Text = string> {
+  readonly message: Text;
   /** The earliest time for a retry. */
   readonly until: number;
 }
@@ -97,7 +117,7 @@ export interface PredictedRemoval {
 export interface Unsettled {
   readonly what: string;
   readonly since: number;
-  /** The only problems are pods without an address, so a watch event comes before any response of theirs. */
+  /** The only problems are pods without an address, which cannot respond until a watch event reports one. */
   readonly awaitsPods?: true;
 }
 

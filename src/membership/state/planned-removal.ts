@@ -1,5 +1,5 @@
 import { podName } from '../model/observation.ts';
-import type { Facts, SetFacts } from '../model/observation.ts';
+import type { RemovalFacts, RemovalSetFacts } from '../model/observation.ts';
 import type { DesiredSize, Settings } from '../model/settings.ts';
 import type { FinishedRemoval, ScalingRecord } from '../model/records.ts';
 
@@ -8,7 +8,7 @@ import type { FinishedRemoval, ScalingRecord } from '../model/records.ts';
  * rejoin. This holds while fewer replicas are desired, or if only the operator adds members.
  */
 export function leavingPod(
-  facts: Pick<Facts, 'cluster' | 'sets' | 'pods'>,
+  facts: Pick<RemovalFacts, 'cluster' | 'sets' | 'pods'>,
   settings: Pick<Settings, 'size'>,
 ): string | undefined {
   return plannedRemoval(facts, settings)?.pod;
@@ -16,7 +16,7 @@ export function leavingPod(
 
 /** The removal of that pod's member. It says nothing about a pod that a later scale-up created under the same name. */
 export function plannedRemoval(
-  { cluster: { status }, sets, pods }: Pick<Facts, 'cluster' | 'sets' | 'pods'>,
+  { cluster: { status }, sets, pods }: Pick<RemovalFacts, 'cluster' | 'sets' | 'pods'>,
   { size }: Pick<Settings, 'size'>,
 ): FinishedRemoval | undefined {
   const set = size && sets.get(size.set);
@@ -35,7 +35,10 @@ export function plannedRemoval(
 }
 
 /** The StatefulSets as they will be once a scale-down to `spec.replicas` is complete. */
-export function setsAfterScaleDown({ sets }: Pick<Facts, 'sets'>, { size }: Pick<Settings, 'size'>): Facts['sets'] {
+export function setsAfterScaleDown(
+  { sets }: Pick<RemovalFacts, 'sets'>,
+  { size }: Pick<Settings, 'size'>,
+): RemovalFacts['sets'] {
   const set = size && sets.get(size.set);
   if (!size || typeof set !== 'object') return sets;
   return new Map([...sets, [set.name, { ...set, replicas: Math.min(set.replicas, size.replicas) }]]);
@@ -46,7 +49,7 @@ export function setsAfterScaleDown({ sets }: Pick<Facts, 'sets'>, { size }: Pick
  * change, so none will revert it.
  */
 export function isDeletedByLastStep(
-  set: SetFacts,
+  set: RemovalSetFacts,
   ordinal: number | undefined,
   size: DesiredSize | undefined,
   record?: ScalingRecord,
@@ -62,13 +65,13 @@ export function isDeletedByLastStep(
 }
 
 /** Whether Kubernetes or the spec shows that a member may be about to leave. */
-export function mayMemberLeave(facts: Facts, settings: Settings): boolean {
+export function mayMemberLeave(facts: RemovalFacts, settings: Settings): boolean {
   return (
     isScalingDown(facts, settings) || settings.decommission.length > 0 || [...facts.pods.values()].includes('absent')
   );
 }
 
-export function isScalingDown({ sets }: Facts, { size }: Settings): boolean {
+export function isScalingDown({ sets }: RemovalFacts, { size }: Settings): boolean {
   const set = size && sets.get(size.set);
   return size !== undefined && typeof set === 'object' && size.replicas < set.replicas;
 }

@@ -1,6 +1,6 @@
 /** What the leader's records say about one member. Times are monotonic milliseconds. */
 import type { MemberRecord } from '../model/evidence.ts';
-import type { StoreTraits } from '../model/observation.ts';
+import type { StoreTraits } from '../model/store-traits.ts';
 import type { PodView } from '../views/leadership.ts';
 
 /** A member that runs is heard at least this often, so a connection that is idle for longer counts as closed. */

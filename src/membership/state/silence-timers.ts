@@ -1,5 +1,6 @@
 import type { StoredSilence } from '../../api/status-members.ts';
-import type { Facts, Moment, PodOrdinal, StoreTraits } from '../model/observation.ts';
+import type { Facts, Moment, PodOrdinal } from '../model/observation.ts';
+import type { StoreTraits } from '../model/store-traits.ts';
 import type { Settings } from '../model/settings.ts';
 import type { ClusterState } from '../views/cluster-state.ts';
 import type { PodView } from '../views/leadership.ts';

@@ -1,6 +1,6 @@
 /** Keeps the progress of a removal delay in the status, for the next operator leader. It holds no time, so clocks may differ. */
 import type { StoredSilence } from '../../api/status-members.ts';
-import type { Facts } from '../model/observation.ts';
+import type { RemovalFacts } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { shortHash } from '../model/short-hash.ts';
 import { idKey } from './absence-timers.ts';
@@ -15,7 +15,7 @@ interface Subject {
 }
 
 interface Inputs {
-  readonly facts: Facts;
+  readonly facts: RemovalFacts;
   readonly settings: Settings;
 }
 

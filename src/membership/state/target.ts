@@ -1,5 +1,6 @@
 import { candidateOrdinalsOf, matchesEntry, podOrdinalOf } from '../model/identity.ts';
-import type { Facts, PodOrdinal, RememberedDisk } from '../model/observation.ts';
+import type { RememberedDisk } from '../model/disks.ts';
+import type { RemovalFacts, PodOrdinal } from '../model/observation.ts';
 import { isDesired, podName } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { diskKey, idKey, ordinalKey } from './absence-timers.ts';
@@ -32,7 +33,7 @@ export interface Target {
 
 export function targetOf(
   { id, name, kind, address }: Pick<Target, 'id' | 'name' | 'kind' | 'address'>,
-  facts: Facts,
+  facts: RemovalFacts,
   settings: Settings,
 ): Target {
   const entries = settings.decommission.filter((entry) => matchesEntry(entry, { id, name }));
@@ -67,7 +68,7 @@ export function targetOf(
 function formerDiskOf(
   id: string,
   podOrdinal: PodOrdinal | undefined,
-  facts: Facts,
+  facts: RemovalFacts,
   { removesLostDisks }: Settings,
 ): RememberedDisk | undefined {
   if (!removesLostDisks || !podOrdinal || !isDesired(podOrdinal, facts)) return undefined;
@@ -93,7 +94,7 @@ export function memberTargets({
   return raft.configuration.map((member) => memberTarget(member, facts, settings));
 }
 
-export function memberTarget({ id, name, suffrage, address }: Member, facts: Facts, settings: Settings): Target {
+export function memberTarget({ id, name, suffrage, address }: Member, facts: RemovalFacts, settings: Settings): Target {
   return targetOf({ id, name, kind: suffrage === 'Voter' ? 'voter' : 'nonvoter', address }, facts, settings);
 }
 

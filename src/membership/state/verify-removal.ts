@@ -3,7 +3,7 @@ import { formatMilliTime } from '../../ports/wall-time.ts';
 import type { Memory } from './memory.ts';
 import type { InFlight, RemovalAttempt, RemovalProgress } from './removal-progress.ts';
 import { knownMembers, nameOf, podOfMember } from '../model/identity.ts';
-import type { StoreTraits } from '../model/observation.ts';
+import type { StoreTraits } from '../model/store-traits.ts';
 import type { Context } from './context.ts';
 import type { Settings } from '../model/settings.ts';
 import type { CommitProof } from '../views/commit-proof.ts';

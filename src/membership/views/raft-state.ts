@@ -7,7 +7,7 @@ import { claimsAmong, isCoherentClaim, newestIndex, newestTerm } from './leaders
 import type { Claims, PodView } from './leadership.ts';
 import { notLiveReasonOf } from './liveness.ts';
 import type { NotLiveReason } from './liveness.ts';
-import type { Facts } from '../model/observation.ts';
+import type { Facts, RemovalFacts } from '../model/observation.ts';
 import { quorumOf } from './quorum.ts';
 import type { Settings } from '../model/settings.ts';
 import { nameOf } from '../model/identity.ts';
@@ -84,7 +84,7 @@ export function buildRaftState(facts: Facts, settings: Settings, now: number): R
   };
 }
 
-export function isTerminating({ pods }: Pick<Facts, 'pods'>, name: string): boolean {
+export function isTerminating({ pods }: Pick<RemovalFacts, 'pods'>, name: string): boolean {
   const pod = pods.get(name);
   return pod !== undefined && pod !== 'absent' && pod.terminating;
 }

@@ -9,7 +9,7 @@ import type {
   RemovalResponse,
   ReplicaPlacement,
 } from '../../membership/model/evidence.ts';
-import type { DataLocation, StoreTraits } from '../../membership/model/observation.ts';
+import type { DataLocation, StoreTraits } from '../../membership/model/store-traits.ts';
 import type { HttpClient, HttpRequest, HttpResponse } from '../../ports/http.ts';
 import type { MessagingConnection, MessagingUser } from '../../ports/messaging.ts';
 import { classifyReadError, describeError, failed } from './errors.ts';

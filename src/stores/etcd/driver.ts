@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import type { RemovalResponse } from '../../membership/model/evidence.ts';
-import type { StoreTraits } from '../../membership/model/observation.ts';
+import type { StoreTraits } from '../../membership/model/store-traits.ts';
 import { HttpError, ShortOfCpu } from '../../ports/http.ts';
 import type { HttpRequest, HttpResponse } from '../../ports/http.ts';
 import { decodeResponse, uint64 } from '../common/decode.ts';

@@ -4,7 +4,8 @@ import { diagnoseGuard } from '../../../../src/membership/diagnose/guard/guard.t
 import type { Action } from '../../../../src/membership/model/action.ts';
 import type { Budget, KnownBudgets } from '../../../../src/membership/model/budget.ts';
 import type { ReadFailure } from '../../../../src/membership/model/evidence.ts';
-import type { PodFacts, SetFacts, StoreTraits } from '../../../../src/membership/model/observation.ts';
+import type { PodFacts, SetFacts } from '../../../../src/membership/model/observation.ts';
+import type { StoreTraits } from '../../../../src/membership/model/store-traits.ts';
 import type { GuardReport } from '../../../../src/membership/plan/disruption/guard-state.ts';
 import { planGuard } from '../../../../src/membership/plan/disruption/guard.ts';
 import type { GuardPlan } from '../../../../src/membership/plan/disruption/guard.ts';

@@ -154,7 +154,7 @@ export const recordDefects: readonly Defect[] = [
     edits: [
       {
         file: 'src/membership/checks/pace-checks.ts',
-        find: 'export function hourlyLimit({ kind }: Target, { facts, settings, now }: Context): Refusal | undefined {',
+        find: 'export function hourlyLimit({ kind }: Target, { facts, settings, now }: RemovalContext): Refusal | undefined {',
         replace:
           'export function hourlyLimit({ kind }: Target, { facts, settings, now, memory }: Context): Refusal | undefined {\n  if (memory.attempt === undefined) return undefined;',
       },
