@@ -33,7 +33,8 @@ function unfinished(head: string, piece: string): Mock {
   });
 }
 
-const anyLimit = /exceeds? the (?:size )?limit[^".]*|too many large responses|timed out|within [\d.]+ s|short of CPU/;
+const anyLimit =
+  /exceeds? the (?:size )?limit[^".]*|share of the memory limit|too many large responses|timed out|within [\d.]+ s|short of CPU/;
 
 /** Several long lists compete for one CPU, so some miss their deadline. */
 const orRefused = (result: string): RegExp => new RegExp(`\\b${result}|${anyLimit.source}|too slow`);
@@ -52,7 +53,7 @@ export const cases: readonly Case[] = [
     name: 'no response',
     mock: () => nats(() => null),
     raftClusters: 1,
-    expected: /process responds and can be reached/,
+    expected: /request timed out(?! while)/,
   },
   { name: '200,000 tenants', mock: () => weaviate(200_000), raftClusters: 1, expected: /\b200000 shards/ },
   {
