@@ -100,8 +100,8 @@ export const recordDefects: readonly Defect[] = [
       },
       {
         file: 'src/membership/decide.ts',
-        find: 'fenceWindow + environment.traits.maxRequestLifetime',
-        replace: '0 * environment.traits.maxRequestLifetime',
+        find: 'fenceWindow + options.traits.maxRequestLifetime',
+        replace: '0 * options.traits.maxRequestLifetime',
       },
     ],
     likely: '34a',
