@@ -12,6 +12,7 @@ const notTests = [
   'test/demo/quickstart.ts',
   'test/demo/picture/{main,tour}.ts',
   'test/kube/models.types.ts',
+  'test/membership/checks/removal-context.types.ts',
   'test/page/picture.ts',
   'test/simulation/*/{replay,worker}.ts',
   'test/simulation/conformance/real-run.ts',
