@@ -18,7 +18,7 @@ async function etcdWith(mounts: object, hasPvcs = true) {
       { ...etcdContainer, args: ['--data-dir=/data'], ...mounts },
       { name: 'reloader', image: 'reloader', ...mount('data', '/data') },
     ],
-    volumes: [pvc, scratch],
+    volumes: [pvc, scratch, { name: 'local', hostPath: { path: '/mnt' } }],
     hasPvcs,
     pods: [etcd],
     output: 'json',
@@ -36,6 +36,7 @@ test.each([
   ['only an emptyDir for something else', mount('scratch', '/run')],
   ['its PVC beside its data directory', mount('data', '/elsewhere')],
   ['an emptyDir at its data directory', mount('scratch', '/data')],
+  ['a hostPath at its data directory, which a pod on another node lacks', mount('local', '/data')],
 ])('a store that has a PVC and mounts %s is a finding', async (_, mounts) => {
   const { verdict, findings } = await etcdStatus(mounts);
   expect(verdict).toBe('findings');
@@ -49,6 +50,7 @@ test.each([
 test.each([
   ['mounts its PVC', mount('data', '/data'), true],
   ['keeps its data in an emptyDir and has no PVC', mount('scratch', '/data'), false],
+  ['keeps its data on a hostPath and has no PVC', mount('local', '/data'), false],
   ['has no PVC of its own', {}, false],
 ])('a store that %s is healthy', async (_, mounts, hasPvcs) => {
   expect((await etcdStatus(mounts, hasPvcs)).verdict).toBe('healthy');
