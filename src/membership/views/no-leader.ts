@@ -159,7 +159,16 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
   if (outOfReach !== undefined) return problem('Unmanaged', outOfReach);
   const stuck = stuckPods({ facts, settings, raft });
   const { reason, message } = firstReadFailure(raft, stuck) ?? noResponse(facts, raft);
-  return problem(reason, text`${message}${describeNotRunning(stuck)}`);
+  const fact = areReadyPodsUnreachable(facts, raft) ? ({ kind: 'ReadyPodsUnreachable' } as const) : undefined;
+  return problem(reason, text`${withFact(message, fact)}${describeNotRunning(stuck)}`);
+}
+
+/** Whether every pod is Ready and unreachable, for no cause that the driver recognizes. A wrong port looks like this. */
+function areReadyPodsUnreachable(facts: Facts, { newest }: RaftState): boolean {
+  const pods = [...facts.pods.values()].filter((pod) => pod !== 'absent');
+  const isUnreachable = (result: ReadResult | undefined) =>
+    result?.kind === 'failed' && result.failure === 'unreachable' && result.isOwnMessage === true && !result.fact;
+  return pods.length > 0 && pods.every(({ name, ready }) => ready === true && isUnreachable(newest.get(name)?.result));
 }
 
 /** A missing StatefulSet is reported before one that is being deleted, because that state lasts. */
