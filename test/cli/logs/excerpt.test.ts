@@ -116,6 +116,19 @@ test('a known secret is masked wherever it stands, before the line is cut', asyn
   );
 });
 
+test.each([
+  ['that is known', ['login as OPENSESAME'], ['OPENSESAME']],
+  ['in a URL', ['nats://app:OPENSESAME@db'], []],
+  ['in quotes', ['password="OPEN SESAME"'], []],
+  ['on two lines', ['password="OPEN', '  | SESAME"'], []],
+])('a secret %s is masked at the end of a very long line, whose other words stay', (_, lines, secrets) => {
+  for (let length = 8160; length < 8200; length++) {
+    const log = `[ERR] ${'x'.repeat(length)} ${lines.join('\n')} was refused`.split('\n');
+    const [words = ''] = excerpt(1, ...log)?.lines ?? [];
+    expect(fitToShow(words, secrets, 120)).toMatch(/^x+…[^A-Z]+ was refused$/);
+  }
+});
+
 test('any log gives at most three printable lines of the given length', async () => {
   const line = fc.oneof(
     fc.string({ unit: 'binary' }),

@@ -12,9 +12,9 @@ export interface Excerpt {
 }
 
 export interface ExcerptLine {
-  /** As it was logged. */
+  /** Its start, as it was logged. */
   readonly raw: string;
-  /** Without its time and level. */
+  /** Without its time and level. Never cut, because a part of a credential could not be masked. */
   readonly words: string;
   readonly time: number;
   /** Undefined if the line has none, as in the output of a script. */
@@ -25,7 +25,7 @@ type Level = 'info' | 'warning' | 'error' | 'fatal';
 
 const maxLines = 3;
 const maxContinuations = 4;
-/** A longer line is cut before anything else reads it. */
+/** Only so much of a line decides whether it is quoted. */
 const maxLineLength = 8192;
 /** A server may flush some lines of its log after it has printed why it exits. */
 const maxAfterExit = 8;
@@ -74,7 +74,10 @@ function extendsLine(longer: ExcerptLine, shorter: ExcerptLine): boolean {
 
 /** Equal for lines that differ only in counts, addresses, ordinals and IDs. */
 export function linePatternOf(words: string): string {
-  return words.replace(/^panic: /, '').replaceAll(/[\da-f]*\d[\da-f]*/gi, '0');
+  return words
+    .slice(0, maxLineLength)
+    .replace(/^panic: /, '')
+    .replaceAll(/[\da-f]*\d[\da-f]*/gi, '0');
 }
 
 function linesOf(log: string): readonly ExcerptLine[] {
@@ -83,15 +86,19 @@ function linesOf(log: string): readonly ExcerptLine[] {
     const space = line.indexOf(' ');
     const time = parseTime(line.slice(0, space));
     // oxlint-disable-next-line no-control-regex -- it removes the colours of start scripts
-    const raw = line.slice(space + 1, space + 1 + maxLineLength).replaceAll(/\u001b\[[\d;]*m/g, '');
+    const raw = line.slice(space + 1).replaceAll(/\u001b\[[\d;]*m/g, '');
     const previous = entries.at(-1);
     if (space === -1 || time === undefined || raw.trim() === '') continue;
     // Vault continues a value on further lines.
     const continued = /^ +(?:\||\w+=$)/.test(raw) && previous !== undefined;
-    if (!continued) entries.push({ time, raw });
-    else if (previous.raw.length < maxLineLength) previous.raw += ` ${raw.replace(/^ +\|?/, '').trim()}`;
+    if (continued) previous.raw += ` ${raw.replace(/^ +\|?/, '').trim()}`;
+    else entries.push({ time, raw });
   }
-  return entries.map((entry) => ({ ...entry, ...(fromJson(entry.raw) ?? fromText(entry.raw)) }));
+  return entries.map(({ time, raw }) => ({
+    time,
+    raw: raw.slice(0, maxLineLength),
+    ...(fromJson(raw) ?? fromText(raw)),
+  }));
 }
 
 /** An error that a process prints past its logger can take several lines. A stack trace or a usage text ends it. */
