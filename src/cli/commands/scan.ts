@@ -2,9 +2,10 @@ import type { Message } from '../../api/advice/message.ts';
 import { hasCommand, nextStep } from '../../api/advice/ranking.ts';
 import { sentences, text } from '../../api/advice/text.ts';
 import { counted } from '../../api/text.ts';
+import { raftClusters as raftClusterResource } from '../../controller/cache/resource.ts';
 import type { RaftClusterObject } from '../../controller/cache/resource.ts';
+import { KubeError } from '../../kube/kube-error.ts';
 import { statefulSets } from '../../kube/resource.ts';
-import { raftClustersIfAny } from '../discover/raft-clusters.ts';
 import { groupsIn } from '../discover/workloads.ts';
 import type { Group } from '../discover/workloads.ts';
 import { messageOf, worstOf } from '../io/outcome.ts';
@@ -18,6 +19,8 @@ import { found, isCause, noteOf, orNoStep } from '../diagnosis/findings.ts';
 import { cachedReads } from '../kube/cached-reads.ts';
 import { diagnoseStore, withVerdict } from '../diagnosis/checks/diagnose-store.ts';
 import type { Subject } from '../diagnosis/subject.ts';
+import { ifPermitted } from '../diagnosis/unread.ts';
+import { Forbidden } from '../kube/api.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../diagnosis/report.ts';
 import type { Session } from '../kube/session.ts';
@@ -42,9 +45,9 @@ export async function scan(session: Session, flags: ScanFlags): Promise<CommandO
   const { api, terminal, output } = session;
   const namespace = flags.allNamespaces ? undefined : session.namespace;
   terminal.progress('Listing StatefulSets...');
-  const [sets, raftClusters] = await Promise.all([
+  const [sets, { value: raftClusters = [], unread }] = await Promise.all([
     api.list(statefulSets, { namespace }),
-    raftClustersIfAny(api, namespace),
+    ifPermitted('the RaftClusters', listRaftClusters(session, namespace)),
   ]);
   const groups = groupsIn(sets, raftClusters);
   const listed = new Map<string, Promise<Listed>>();
@@ -68,7 +71,7 @@ export async function scan(session: Session, flags: ScanFlags): Promise<CommandO
   const work = async (): Promise<void> => {
     for (const [index, group] of queue) {
       const report = await reportOn(session, group, listedIn, flags);
-      reports[index] = report;
+      reports[index] = { ...report, findings: [...report.findings, ...unread] };
       if (!output) terminal.print(row(report));
       terminal.progress(`Scanned ${++done} of ${counted(groups.length, 'store')}...`);
     }
@@ -77,9 +80,18 @@ export async function scan(session: Session, flags: ScanFlags): Promise<CommandO
 
   terminal.progress('');
   if (output) terminal.printData({ items: reports.map(dataOf) }, output);
-  else if (reports.length > 0) terminal.print(footerOf(reports));
+  else if (reports.length > 0) terminal.print(footerOf(reports, unread.map(noteOf)));
   else terminal.note(`No supported stores found${namespace ? ` in namespace ${namespace}. Pass -A to scan all` : ''}.`);
   return worstOf(reports.map(({ verdict }) => verdict));
+}
+
+/** Empty without the CRD. The API server denies a list even then, if the permission is missing. */
+async function listRaftClusters({ api }: Session, namespace: string | undefined) {
+  return api.list(raftClusterResource, { namespace }).catch(async (error: unknown) => {
+    if (error instanceof KubeError && error.code === 'unknownKind') return [];
+    if (error instanceof Forbidden && !(await api.serves(raftClusterResource).catch(() => true))) return [];
+    throw error;
+  });
 }
 
 /** Never throws. An error becomes that store's row. */
@@ -110,14 +122,14 @@ async function reportOn(
 }
 
 /** Why each store is unknown or unsupported, with its next step, and the command that shows the first finding. */
-function footerOf(reports: readonly Report[]): readonly Line[] {
+function footerOf(reports: readonly Report[], remarks: readonly Message[]): readonly Line[] {
   const causes = reports
     .filter(({ verdict, unsupported }) => verdict === 'unknown' || unsupported !== undefined)
     .map((report) => text`${report.namespace}/${report.name}: ${report.unsupported ?? whyUnknown(report)}`);
   const finding = reports.find(({ verdict }) => verdict === 'findings');
   const details =
     finding && detailsLine({ kind: 'QueryPods', namespace: finding.namespace, store: [`sts/${finding.name}`] });
-  const footer = details === undefined ? causes : [...causes, details];
+  const footer = [...remarks, ...causes, ...(details === undefined ? [] : [details])];
   return footer.length > 0 ? ['', ...footer] : [];
 }
 

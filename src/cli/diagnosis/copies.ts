@@ -8,6 +8,8 @@ import { comparisonFailureOf } from '../../membership/model/copies.ts';
 import type { CopyDifference } from '../../membership/model/copies.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { found, orNoStep } from './findings.ts';
+import { isHealthy } from './report.ts';
+import type { DraftReport } from './report.ts';
 
 export function copyProblemOf(id: string, context: Context): string | undefined {
   const isShort = differencesIn(context).some(({ short }) => short.includes(id));
@@ -29,6 +31,21 @@ export function copyFindings(context: Context): readonly Finding[] {
   const failure = whyNotCompared(context);
   if (failure === undefined) return findings;
   return [...findings, orNoStep(found('Data', 'DataNotCompared', failure), 'The plugin compares them at each query.')];
+}
+
+/** For a RaftCluster that could not be read. It may record a difference in any stream that this query left undecided. */
+export function withUnreadDifferences(diagnosis: DraftReport, { facts: { copies } }: Context): DraftReport {
+  if (copies?.comparison.kind !== 'known' || !isHealthy(diagnosis)) return diagnosis;
+  const { uncompared = [], reporters } = copies.comparison;
+  if (uncompared.length === 0 && reporters.length >= copies.processes.size) return diagnosis;
+  const message =
+    'Some copies were not compared, and the RaftCluster, which records earlier differences, could not be read.';
+  const finding = orNoStep(found('Data', 'DataNotCompared', message), 'The plugin reads it at each query.');
+  return {
+    ...diagnosis,
+    headlines: [{ verdict: 'unknown', text: 'Cannot compare the copies of the streams.' }, ...diagnosis.headlines],
+    findings: [finding, ...diagnosis.findings],
+  };
 }
 
 function differencesIn({ memory }: Context): readonly CopyDifference[] {

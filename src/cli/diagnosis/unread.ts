@@ -1,4 +1,4 @@
-/** Reads that only add evidence to a report. One that fails changes no verdict, and the report says what is missing. */
+/** Reads that only add evidence to a report. If one fails, the report says what is missing. */
 import type { Finding } from '../../api/advice/finding.ts';
 import type { Message } from '../../api/advice/message.ts';
 import { evidence, text } from '../../api/advice/text.ts';
@@ -11,6 +11,8 @@ import { found } from './findings.ts';
 export interface OptionalRead<T> {
   readonly value?: T;
   readonly unread: readonly Finding[];
+  /** The cause is not a missing permission. */
+  readonly hasFailed?: boolean;
 }
 
 /** `what` completes "Could not read", as in `Service etcd`. */
@@ -18,7 +20,8 @@ export async function optionalRead<T>(what: string, read: Promise<T>): Promise<O
   try {
     return { value: await read, unread: [] };
   } catch (error) {
-    return { unread: [found('Remark', 'EvidenceUnread', text`Could not read ${what}. ${reasonOf(error)}`)] };
+    const remark = found('Remark', 'EvidenceUnread', text`Could not read ${what}. ${reasonOf(error)}`);
+    return { unread: [remark], hasFailed: !(error instanceof Forbidden) };
   }
 }
 

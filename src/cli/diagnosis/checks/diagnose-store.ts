@@ -10,6 +10,7 @@ import { cachedReads } from '../../kube/cached-reads.ts';
 import type { Session } from '../../kube/session.ts';
 import { withEverySet } from '../access-advice.ts';
 import { diagnosisChecks } from './checks.ts';
+import { withUnreadDifferences } from '../copies.ts';
 import { diagnosisFromPods } from '../from-pods.ts';
 import { diagnosisFromRaftCluster } from '../from-raft-cluster.ts';
 import { readRaftCluster } from '../stored-cluster.ts';
@@ -61,14 +62,15 @@ function fromRaftCluster({ cluster, snapshot }: Exclude<DiagnosisSource, Queried
 /** A RaftCluster adds what one query cannot show. */
 async function fromPods(session: Session, source: QueriedStore): Promise<Start> {
   const { snapshot, context } = source.inspection;
-  // The verdict comes from the pods, so it stands without the RaftCluster.
-  const { value: cluster, unread } = await optionalRead('the RaftCluster', managerOf(session, source));
+  const { value: cluster, unread, hasFailed } = await optionalRead('the RaftCluster', managerOf(session, source));
   const { members, copyCheck } = cluster?.status ?? {};
   const inspection = { ...source.inspection, context: withRecordedDifferences(context, copyCheck?.differences) };
   const given = withEverySet(inspection);
   const operation = cluster && operationOf({ ...cluster, namespace: snapshot.namespace });
   const about = { cluster, inspection, snapshot, settings: context.settings, given };
-  const diagnosis = diagnosisFromPods(inspection, source.retry, members);
+  const queried = diagnosisFromPods(inspection, source.retry, members);
+  // A user who may not read RaftClusters gets the verdict of the pods alone.
+  const diagnosis = hasFailed === true ? withUnreadDifferences(queried, context) : queried;
   return [
     { ...diagnosis, findings: [...diagnosis.findings, ...unread], ...(operation && { operation }) },
     { ...about, via: viaStatefulSets(inspection.given) },
