@@ -1,4 +1,4 @@
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 
 import { render } from '../../../src/api/advice/message.ts';
 import { raftClusterSpec } from '../../../src/api/raftcluster.ts';
@@ -69,4 +69,20 @@ test.each([
 
 test('events that cannot be read are named', async () => {
   expect(await causesOf('missing', [], 'list events')).toEqual([expect.stringContaining('Could not read the events.')]);
+});
+
+test.each([
+  [2, 2],
+  [7, 5],
+])('of %d Pending pods, only the events of %d are listed', async (length, listed) => {
+  const { session } = await fakeCluster({
+    containers: [etcdContainer],
+    pods: Array.from({ length }, () => () => [502, ''] as const),
+    podStatuses: Array.from({ length }, () => ({ phase: 'Pending' })),
+  });
+  const list = jest.spyOn(session.api, 'list');
+  await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
+  expect(list.mock.calls.filter(([{ plural }]) => plural === 'events').map(([, query]) => query.fieldSelector)).toEqual(
+    Array.from({ length: listed }, (_, ordinal) => `type=Warning,regarding.uid=db-${ordinal}`),
+  );
 });

@@ -88,7 +88,12 @@ export async function fakeCluster(cluster: Cluster) {
     now: Date.now(),
     serves: async () => true,
     allows: async () => true,
-    list: async (resource: Resource) => read('list', resource),
+    list: async (resource: Resource, { fieldSelector = '' }: { fieldSelector?: string } = {}) => {
+      const uid = /regarding\.uid=([^,]*)/.exec(fieldSelector)?.[1];
+      return read('list', resource).filter(
+        (each) => uid === undefined || (each as { regarding?: { uid: string } }).regarding?.uid === uid,
+      );
+    },
     find: async (resource: Resource, { name }: { name: string }) =>
       read('get', resource).find((each) => each.metadata.name === name),
     log: async ({ name }: { name: string }) => Buffer.from(cluster.logs?.[name] ?? ''),

@@ -17,6 +17,8 @@ import { optionalRead } from '../unread.ts';
 /** Milliseconds. The StatefulSet controller retries at least every 1,000 s. */
 const recent = 1_200_000;
 const maxLength = 300;
+/** Each costs a request, and pods usually fail alike. StatefulSets come first. */
+const maxObjects = 5;
 /** The pod's status says the same, or the event only follows from the failure. */
 const redundant: ReadonlySet<string | undefined> = new Set(['BackOff', 'Failed', 'FailedScheduling', 'Unhealthy']);
 
@@ -40,16 +42,16 @@ export async function checkEvents(
     ];
   });
   if (suspects.length === 0 || isHealthy(diagnosis)) return diagnosis;
-  const warnings = session.api.list(events, { namespace, fieldSelector: 'type=Warning' });
-  const { value = [], unread } = await optionalRead('the events', warnings);
-  const current = value
-    .filter((event) => timeOf(event) >= session.clock.now().wall - recent && !redundant.has(textAt(event, 'reason')))
-    .toSorted((a, b) => timeOf(b) - timeOf(a));
-  const reported = suspects.flatMap(({ label, name, uid, isPod }) => {
-    const event = current.find((each) => textAt(each, 'regarding', 'uid') === uid);
+  const chosen = suspects.toSorted((a, b) => Number(a.isPod) - Number(b.isPod)).slice(0, maxObjects);
+  const warnings = chosen.map(async ({ label, name, uid, isPod }) => {
+    const own = await session.api.list(events, { namespace, fieldSelector: `type=Warning,regarding.uid=${uid}` });
+    const [event] = own
+      .filter((each) => timeOf(each) >= session.clock.now().wall - recent && !redundant.has(textAt(each, 'reason')))
+      .toSorted((a, b) => timeOf(b) - timeOf(a));
     return event ? [[label, findingOn(name, isPod, event)] as const] : [];
   });
-  return { ...diagnosis, findings: [...diagnosis.findings, ...merged(reported), ...unread] };
+  const { value = [], unread } = await optionalRead('the events', Promise.all(warnings));
+  return { ...diagnosis, findings: [...diagnosis.findings, ...merged(value.flat()), ...unread] };
 }
 
 function findingOn(name: string, isPod: boolean, event: k8s.Event): Finding {
