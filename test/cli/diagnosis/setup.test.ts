@@ -88,6 +88,22 @@ test.each([
   expect(findings.some(({ cause }) => cause === 'PvcNotMounted')).toBe(verdict === 'findings');
 });
 
+test.each([
+  ['raft', ['db-0', 'db-1']],
+  ['consul', ['db-1']],
+])('if uninitialized db-0 has %s storage, the pods with data outside their PVC are %j', async (storage_type, pods) => {
+  const { session, written } = await fakeCluster({
+    containers: [{ name: 'server', image: 'hashicorp/vault', args: ['server'] }],
+    volumes: [pvc],
+    hasPvcs: true,
+    pods: [(path) => (path.endsWith('seal-status') ? [200, { storage_type }] : [501, {}]), () => [503, {}]],
+    output: 'json',
+  });
+  await status(session, target, {});
+  const { findings } = JSON.parse(written.out) as ReportData;
+  expect(findings.find(({ cause }) => cause === 'PvcNotMounted')?.subjects).toEqual(pods);
+});
+
 interface Vault {
   readonly address?: string;
   readonly reason: string;

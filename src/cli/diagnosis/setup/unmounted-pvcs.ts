@@ -21,9 +21,12 @@ export async function unmountedPvcFindings(
   subject: Subject,
 ): Promise<readonly Finding[]> {
   const { withoutData }: Store = stores[type];
-  const keepsData = ({ pod }: ServerPod) =>
-    !hasSetting(pod.spec, withoutData) &&
-    subject.inspection?.context.raft.newest.get(pod.name)?.result.kind !== 'notClustered';
+  const keepsData = ({ pod }: ServerPod) => {
+    const result = subject.inspection?.context.raft.newest.get(pod.name)?.result;
+    // A server that is only uninitialized may be so because a restart has emptied it.
+    const isWithoutRaft = result?.kind === 'notClustered' && result.usesRaft === false;
+    return !isWithoutRaft && !hasSetting(pod.spec, withoutData);
+  };
   const withPvcs = pods.filter((each) => hasPvc(each) && keepsData(each));
   const paths = await Promise.all(withPvcs.map(async (each) => volatilePath(type, each, subject)));
   const affected = withPvcs.flatMap(({ set, pod }, index) => {
