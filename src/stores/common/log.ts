@@ -68,11 +68,9 @@ const stopped: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
 
 /** The known lines that still held at the end of the run: in the order of the rules, and then the newest first. */
 export function matchesIn({ log, end, exitCode }: Run, { wordsOf, start, rules }: LogFormat): readonly LogMatch[] {
-  const all = log.split(/\r?\n/).flatMap((line) => {
-    const space = line.indexOf(' ');
-    const time = parseTime(line.slice(0, space));
-    return time === undefined || line.length > maxLineLength ? [] : { time, words: wordsOf(line.slice(space + 1)) };
-  });
+  const all = timedLines(log).flatMap(({ time, line }) =>
+    line.length > maxLineLength ? [] : { time, words: wordsOf(line) },
+  );
   const lines = after(start, all);
   const applies = {
     fatal: exitCode !== undefined,
@@ -87,6 +85,15 @@ export function matchesIn({ log, end, exitCode }: Run, { wordsOf, start, rules }
         return match ? { cause, quotation: quotationOf(match), peer: match.groups?.['peer'], time } : [];
       }),
     );
+}
+
+/** The lines of a log, each with the kubelet's timestamp split off. */
+export function timedLines(log: string): readonly { readonly time: number; readonly line: string }[] {
+  return log.split(/\r?\n/).flatMap((line) => {
+    const space = line.indexOf(' ');
+    const time = parseTime(line.slice(0, space));
+    return space === -1 || time === undefined ? [] : { time, line: line.slice(space + 1) };
+  });
 }
 
 /** Whether a rule names the cause of this line. */
@@ -123,7 +130,7 @@ export function rulesFor(cause: LogCause, kind: LogRule['kind'], ...patterns: re
 /** For a log in JSON, where flag errors and Go's panics are plain lines. The first of `subjects` that an entry has follows its message. */
 export function jsonWords(...subjects: readonly string[]): LogFormat['wordsOf'] {
   return (line) => {
-    const entry = entryOf(line);
+    const entry = jsonEntryOf(line);
     if (!entry) return line;
     const subject = subjects.flatMap((key) => entry.get(key)).find((value) => typeof value === 'string');
     const [level, words] = [entry.get('level'), entry.get('msg')];
@@ -132,7 +139,8 @@ export function jsonWords(...subjects: readonly string[]): LogFormat['wordsOf'] 
   };
 }
 
-function entryOf(line: string): ReadonlyMap<string, unknown> | undefined {
+/** Undefined unless the line is a JSON object. */
+export function jsonEntryOf(line: string): ReadonlyMap<string, unknown> | undefined {
   try {
     return line.startsWith('{') ? new Map(Object.entries(Object(JSON.parse(line)))) : undefined;
   } catch {

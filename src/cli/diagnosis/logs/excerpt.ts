@@ -1,5 +1,6 @@
 /** Picks the lines of any log that most likely say why its process fails. It knows levels, and no store's errors. */
-import { formatTime, parseTime } from '../../../ports/wall-time.ts';
+import { formatTime } from '../../../ports/wall-time.ts';
+import { jsonEntryOf, timedLines } from '../../../stores/common/log.ts';
 import type { Run } from '../../../stores/common/log.ts';
 
 export interface Excerpt {
@@ -82,13 +83,11 @@ export function linePatternOf(words: string): string {
 
 function linesOf(log: string): readonly ExcerptLine[] {
   const entries: { time: number; raw: string }[] = [];
-  for (const line of log.split(/\r?\n/)) {
-    const space = line.indexOf(' ');
-    const time = parseTime(line.slice(0, space));
+  for (const { time, line } of timedLines(log)) {
     // oxlint-disable-next-line no-control-regex -- it removes the colours of start scripts
-    const raw = line.slice(space + 1).replaceAll(/\u001b\[[\d;]*m/g, '');
+    const raw = line.replaceAll(/\u001b\[[\d;]*m/g, '');
     const previous = entries.at(-1);
-    if (space === -1 || time === undefined || raw.trim() === '') continue;
+    if (raw.trim() === '') continue;
     // Vault continues a value on further lines.
     const continued = /^ +(?:\||\w+=$)/.test(raw) && previous !== undefined;
     if (continued) previous.raw += ` ${raw.replace(/^ +\|?/, '').trim()}`;
@@ -123,22 +122,14 @@ function withContinuations(lines: readonly ExcerptLine[]): readonly ExcerptLine[
 /** Other fields can hold arguments, keys and values. */
 function fromJson(raw: string): Pick<ExcerptLine, 'words' | 'level'> | undefined {
   if (!raw.startsWith('{')) return undefined;
-  const entry = parsed(raw);
+  const entry = jsonEntryOf(raw);
   const first = (...keys: readonly string[]) =>
-    keys.map((key) => entry.get(key) ?? entry.get(`@${key}`)).find((value) => typeof value === 'string');
+    keys.map((key) => entry?.get(key) ?? entry?.get(`@${key}`)).find((value) => typeof value === 'string');
   const words = [first('msg', 'message'), first('error', 'err'), first('path')].filter(Boolean).join(': ');
   return {
     words: words || 'an entry without a message',
     level: levelNamed(first('level', 'severity') ?? '') ?? 'info',
   };
-}
-
-function parsed(json: string): ReadonlyMap<string, unknown> {
-  try {
-    return new Map(Object.entries(Object(JSON.parse(json))));
-  } catch {
-    return new Map();
-  }
 }
 
 /** Up to a time, a process ID and a program's name stand before the level. */
