@@ -4,6 +4,7 @@ import { evidence, text } from '../../api/advice/text.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { whyNotLive } from '../../membership/assess/member-liveness.ts';
 import { withAdvice } from '../../membership/diagnose/advice/driver-facts.ts';
+import { withStuckPodAdvice } from '../../membership/diagnose/guard/stuck-pod.ts';
 import { memberAdvice } from '../../membership/diagnose/pods/member.ts';
 import { sidecarAdvice } from '../../membership/diagnose/pods/not-running.ts';
 import { waitingScriptAdvice } from '../../membership/diagnose/pods/start-script.ts';
@@ -93,9 +94,9 @@ export function repairs(
     const isAssessed = !assessment.live && (down.has(pod) || !unreached.has(pod));
     const waiting = !assessment.live && podOrdinal ? waitingScriptAdvice(podOrdinal, cluster.context) : undefined;
     const advice = isAssessed ? memberAdvice(assessment, cluster) : (sidecarAdvice(pod, cluster.context) ?? waiting);
-    return advice === undefined
-      ? []
-      : [[pod, found('Member', assessment.refusal.reason, withoutDetails(advice), pod)] as const];
+    if (advice === undefined) return [];
+    const message = withStuckPodAdvice(withoutDetails(advice), pod, cluster.context);
+    return [[pod, found('Member', assessment.refusal.reason, message, pod)] as const];
   });
   return merged(inNameOrder(entries)).map(withoutNeedlessLabel);
 }

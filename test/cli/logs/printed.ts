@@ -82,5 +82,6 @@ export async function printed(
   expect(brief.written.out.split('\n').length).toBeLessThanOrEqual(24);
   expect(all).not.toContain(SECRET);
   const data = JSON.parse(json.written.out) as ReportData;
-  return { ...data, all, requests, screen: brief.written.out.replaceAll(/\s+/g, ' ') };
+  const rows = brief.written.out.split('\n').flatMap((line) => line.match(/.{1,80}/g) ?? ['']).length;
+  return { ...data, all, rows, requests, screen: brief.written.out.replaceAll(/\s+/g, ' ') };
 }
