@@ -4,8 +4,8 @@
 # short gap, so the rules use `max by (namespace, name)` and `keep_firing_for` to keep firing. Unknown values have no
 # series: they never count as lost quorum, and RaftClusterStateUnknown covers them.
 #
-# A gap or an outage must not restart a `for` of several minutes, so those rules keep the last known value. Where the end
-# of a problem is only the absence of a series, raftcluster_writes_refused shows that the store's state is known.
+# A gap or an outage must not restart a `for` of several minutes, so those rules keep the last known value. Their last
+# line lets it count only while the cause is still exported, or during raftcluster:interrupted.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -14,6 +14,17 @@ spec:
   groups:
     - name: raftcluster
       rules:
+        # A gap in the metrics of a RaftCluster, or an outage of its store. Every RaftCluster has raftcluster_suspended, so
+        # one that lost it while the same replica still leads was deleted. This rule must precede the alerts in their group.
+        - record: raftcluster:interrupted
+          expr: |
+            group by (namespace, name) (
+            last_over_time(raftcluster_suspended[4m])
+            unless on (namespace, name) raftcluster_suspended
+            unless on (namespace, name) (last_over_time(raftcluster_suspended[4m]) and on (pod) leader_election_master_status == 1)
+            or raftcluster_ready{reason=~"NoLeader|QuorumLost|SplitBrain|ViewsDisagree|AdminUnreachable"}
+            )
+
         - alert: RaftClusterQuorumLost
           expr: |
             max by (namespace, name) (raftcluster_ready{reason=~"QuorumLost|NoLeader"}) == 0
@@ -103,6 +114,7 @@ spec:
             or group by (namespace, name) (raftcluster_suspended)
             unless on (namespace, name) raftcluster_ready{reason=~"QuorumLost|NoLeader"}
             )[4m:30s]) == 0
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_suspended)
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -140,6 +152,7 @@ spec:
             and on (namespace, name) raftcluster_voters > 1
             unless on (namespace, name) raftcluster_ready{reason=~"NoLeader|SplitBrain"}
             )[4m:30s]) == 0
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_fault_tolerance and raftcluster_voters > 1)
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -161,6 +174,7 @@ spec:
             min by (namespace, name) (raftcluster_node_fault_tolerance)
             and on (namespace, name) raftcluster_fault_tolerance > 0
             )[4m:30s]) == 0
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_node_fault_tolerance and raftcluster_fault_tolerance > 0)
           for: 1h
           keep_firing_for: 5m
           labels:
@@ -179,6 +193,7 @@ spec:
             and on (namespace, name) raftcluster_fault_tolerance > 0
             and on (namespace, name) raftcluster_oldest_dead_voter_age_seconds == 0
             )[4m:30s]) > 0
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_fault_tolerance > 0 and raftcluster_oldest_dead_voter_age_seconds == 0)
           for: 30m
           keep_firing_for: 5m
           labels:
@@ -194,7 +209,7 @@ spec:
         - alert: RaftClusterReplicasBehind
           expr: |
             max by (namespace, name) (last_over_time(raftcluster_members_behind[4m]))
-            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_members_behind)
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_members_behind)
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -210,7 +225,7 @@ spec:
         - alert: RaftClusterMayHaveLostDisk
           expr: |
             max by (namespace, name) (last_over_time(raftcluster_members{reason="MayHaveLostDisk"}[2m])) > 0
-            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_members{reason="MayHaveLostDisk"})
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_members{reason="MayHaveLostDisk"})
           for: 3m
           keep_firing_for: 5m
           labels:
@@ -227,7 +242,7 @@ spec:
         - alert: RaftClusterMemberMissing
           expr: |
             max by (namespace, name) (last_over_time(raftcluster_ready{reason="MemberMissing"}[4m])) == 0
-            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_ready{reason="MemberMissing"})
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_ready{reason="MemberMissing"})
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -248,6 +263,7 @@ spec:
             > on (namespace, name) (last_over_time((max by (namespace, name) (raftcluster_removal_delay_seconds))[4m:30s]) + 900)
             and on (namespace, name) max_over_time(raftcluster_fault_tolerance[10m] offset 5m) >= 0
             unless on (namespace, name) last_over_time((min by (namespace, name) (raftcluster_wait_remaining_seconds{kind="Removal"}))[4m:30s]) > 0
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_fault_tolerance)
           for: 1m
           keep_firing_for: 5m
           labels:
@@ -265,6 +281,7 @@ spec:
           expr: |
             max by (namespace, name) (max_over_time(raftcluster_members{reason="RemovalUnconfirmed"}[5m]))
             or last_over_time((max by (namespace, name) (raftcluster_stalled{reason="RemovalUnconfirmed"}))[4m:30s])
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_stalled{reason="RemovalUnconfirmed"})
           for: 10m
           keep_firing_for: 5m
           labels:
@@ -280,7 +297,7 @@ spec:
         - alert: RaftClusterStalled
           expr: |
             max by (namespace, name, reason) (last_over_time(raftcluster_stalled{reason!~"RemovalUnconfirmed|RolloutWaiting"}[4m]))
-            unless on (namespace, name) (raftcluster_writes_refused unless on (namespace, name) raftcluster_stalled)
+            and on (namespace, name, reason) (raftcluster_stalled or last_over_time(raftcluster_stalled[4m]) and on (namespace, name) raftcluster:interrupted)
           for: 5m
           keep_firing_for: 5m
           labels:
@@ -299,6 +316,7 @@ spec:
           expr: |
             last_over_time((max by (namespace, name, operation) (raftcluster_disruption_blocked))[4m:30s]) == 1
             unless on (namespace, name) raftcluster_wait_remaining_seconds{kind="Rollout"} > 540
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_disruption_blocked)
           # Fires before EKS gives up on a drain, after 15 minutes.
           for: 10m
           keep_firing_for: 5m
@@ -318,6 +336,7 @@ spec:
           expr: |
             max by (namespace, name, reason) (last_over_time(raftcluster_disruption_guarded[4m])) == 0
             unless on (namespace, name) raftcluster_disruption_guarded == 1
+            and on (namespace, name, reason) (raftcluster_disruption_guarded or last_over_time(raftcluster_disruption_guarded[4m]) and on (namespace, name) raftcluster:interrupted)
           for: 15m
           keep_firing_for: 5m
           labels:
@@ -335,6 +354,7 @@ spec:
         - alert: RaftClusterSuspended
           expr: |
             last_over_time((max by (namespace, name) (raftcluster_suspended))[4m:30s]) == 1
+            and on (namespace, name) (raftcluster:interrupted or raftcluster_suspended)
           for: 1d
           labels:
             severity: info

@@ -13,9 +13,14 @@ export interface AlertRule {
   readonly annotations: { readonly summary: string; readonly description: string; readonly runbook: string };
 }
 
+interface RecordingRule {
+  readonly record: string;
+  readonly expr: string;
+}
+
 export interface RuleGroup {
   readonly name: string;
-  readonly rules: readonly AlertRule[];
+  readonly rules: readonly (AlertRule | RecordingRule)[];
 }
 
 const file = join(import.meta.dirname, '../../config/alerts/prometheus-rule.yaml');
@@ -27,5 +32,13 @@ export function ruleGroups(): readonly RuleGroup[] {
 }
 
 export function alertRules(): readonly AlertRule[] {
-  return ruleGroups().flatMap(({ rules }) => rules);
+  return ruleGroups()
+    .flatMap(({ rules }) => rules)
+    .filter((rule) => 'alert' in rule);
+}
+
+export function recordingRules(): readonly RecordingRule[] {
+  return ruleGroups()
+    .flatMap(({ rules }) => rules)
+    .filter((rule) => 'record' in rule);
 }

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 
 import { alertDeadlines, waitKinds } from '../../src/api/deadlines.ts';
 import { metricCatalogue } from '../../src/telemetry/metric-catalogue.ts';
-import { alertRules } from './alert-rules.ts';
+import { alertRules, ruleGroups } from './alert-rules.ts';
 import { seconds } from './mutations.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -48,6 +48,10 @@ test.each(rules)(
     expect(description.length).toBeGreaterThan(summary.length);
   },
 );
+
+test('the recording rule is evaluated before the alerts that read it', () => {
+  expect(ruleGroups()[0]?.rules[0]).toMatchObject({ record: 'raftcluster:interrupted' });
+});
 
 const ruleOf = (name: string) => rules.find(({ alert }) => alert === name);
 

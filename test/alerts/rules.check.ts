@@ -7,9 +7,12 @@
 import assert from 'node:assert/strict';
 
 import { prometheusPrograms } from '../testbed/build/prometheus.ts';
-import { alertRules, ruleGroups } from './alert-rules.ts';
+import { alertRules, recordingRules, ruleGroups } from './alert-rules.ts';
+import type { AlertRule } from './alert-rules.ts';
 import { mutationsOf } from './mutations.ts';
+import type { Mutation } from './mutations.ts';
 import { checkRules, testRules } from './promtool.ts';
+import type { Trial } from './promtool.ts';
 import { certificateScenarios } from './scenarios/certificates.ts';
 import { disruptionScenarios } from './scenarios/disruptions.ts';
 import { interruptionScenarios } from './scenarios/interruptions.ts';
@@ -36,6 +39,7 @@ const scenarios = [
   ...operatorScenarios,
 ].filter(isSelected);
 const rules = alertRules().filter(isSelected);
+const recorded = recordingRules();
 if (rules.length === 0) throw new Error(`there is no alert named ${only}`);
 const programs = await prometheusPrograms(console.log);
 if ('missing' in programs) {
@@ -56,21 +60,46 @@ async function check(promtool: string): Promise<void> {
     ];
     assert.deepEqual(kinds, [true, true], `${alert} needs one scenario in which it fires and one in which it does not`);
   }
-  assert.deepEqual(await testRules(promtool, [{ groups, scenarios }]), ['']);
+  const errors = await testRules(
+    promtool,
+    rules.map((rule) => trialOf(rule, scenariosFor(rule))),
+  );
+  assert.equal(errors.join(''), '');
   const mutations = rules.flatMap(mutationsOf);
-  const trials = mutations.map(({ rule }) => ({
-    groups: [{ name: 'mutated', rules: [rule] }],
-    scenarios: scenarios.filter(({ alert }) => alert === rule.alert),
-  }));
-  const errors = await testRules(promtool, trials);
-  // The mutated rule must fail by behaving differently, not by being invalid.
-  const undetected = mutations.filter(({ what }, index) => {
-    const error = errors[index] ?? '';
-    if (error !== '') assert.match(error, /^ +exp:/m, what);
-    return error === '';
-  });
+  const undetected = await survivors(promtool, mutations);
   for (const { what } of undetected) console.log(`no scenario detects this mutation: ${what}`);
   console.log(`${rules.length} alerts, ${scenarios.length} scenarios, ${mutations.length} mutations`);
   console.log(`${scenarios.length + mutations.length - undetected.length} passed, ${undetected.length} failed`);
   process.exitCode = undetected.length === 0 ? 0 : 1;
+}
+
+/** The mutations that no scenario detects. Each is only run until one does, which is usually the first. */
+async function survivors(promtool: string, mutations: readonly Mutation[], round = 0): Promise<readonly Mutation[]> {
+  const open = mutations.filter(({ rule }) => round < scenariosFor(rule).length);
+  if (open.length === 0) return mutations;
+  const errors = await testRules(
+    promtool,
+    open.map(({ rule }) => trialOf(rule, scenariosFor(rule).slice(round, round + 1))),
+  );
+  // The mutated rule must fail by behaving differently, not by being invalid.
+  const detected = open.filter(({ what }, index) => {
+    const error = errors[index] ?? '';
+    if (error !== '') assert.match(error, /^ +exp:/m, what);
+    return error !== '';
+  });
+  return survivors(
+    promtool,
+    mutations.filter((each) => !detected.includes(each)),
+    round + 1,
+  );
+}
+
+function scenariosFor(rule: AlertRule): Trial['scenarios'] {
+  return scenarios.filter(({ alert }) => alert === rule.alert);
+}
+
+/** The alert alone, after the recording rules that it reads. */
+function trialOf(rule: AlertRule, own: Trial['scenarios']): Trial {
+  const read = recorded.filter(({ record }) => rule.expr.includes(record));
+  return { groups: [{ name: 'trial', rules: [...read, rule] }], scenarios: own };
 }

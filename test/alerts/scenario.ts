@@ -45,11 +45,6 @@ export function reports(metric: string, values: string, labels: Labels = {}, pod
   return series(`raftcluster_${metric}`, { namespace: 'db', name: 'arc', ...labels, pod }, values);
 }
 
-/** What the operator exports for any store with a verified leader, from the given sample on. */
-export function hasLeader(from: number): string {
-  return reports('writes_refused', `_x${from} 0x90`, {}, 'operator-b');
-}
-
 /** A series that the replica `pod` exports about itself. */
 export function operatorReports(metric: string, values: string, labels: Labels = {}, pod = 'operator-a'): string {
   return series(metric, { ...labels, namespace: 'raftcluster-system', pod }, values);

@@ -38,7 +38,11 @@ try {
   await collectSamples(prometheus, 2 * pause);
   const worst = Date.now() / 1000;
   // Checked before drawing, which can load the machine enough to delay a poll and so block evictions.
-  assert.deepEqual(await pending(prometheus), ['RaftClusterQuorumLost db/stock', 'RaftClusterSharedNode db/orders']);
+  // An outage keeps the warnings pending that a subquery sampled before it.
+  const inOutage = (await pending(prometheus)).filter(
+    (alert) => !/(SharedNode|NoFaultTolerance) db\/stock$/.test(alert),
+  );
+  assert.deepEqual(inOutage, ['RaftClusterQuorumLost db/stock', 'RaftClusterSharedNode db/orders']);
   await draw(prometheus, { start, end: worst }, 'quorum-lost');
   await step('quorum is restored', () => scenario.recover());
   await collectSamples(prometheus, pause);

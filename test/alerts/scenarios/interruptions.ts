@@ -1,4 +1,5 @@
-import { ofCluster, reports, scenariosOf } from '../scenario.ts';
+import { seconds } from '../mutations.ts';
+import { ofCluster, operatorReports, reports, scenariosOf } from '../scenario.ts';
 import type { Scenario } from '../scenario.ts';
 
 type Labels = Scenario['labels'];
@@ -7,16 +8,37 @@ type State = readonly (readonly [metric: string, value: number, labels?: Labels]
 const warning = (alert: string, labels: Labels = {}) =>
   scenariosOf(`RaftCluster${alert}`, { ...ofCluster('warning'), ...labels });
 
-/** For 70 minutes, `state` lasts for one minute and `between` for the next 90 s. Each round has another operator pod. */
-function alternating(state: State, between: State): readonly string[] {
-  return Array.from({ length: 28 }, (_, round) => {
+/** Up to `until`, `state` lasts for one minute and `between` for the next 90 s. Each round has another operator pod. */
+function alternating(state: State, between: State, until = '30m'): readonly string[] {
+  return Array.from({ length: Math.floor(seconds(until) / 150) + 1 }, (_, round) => {
     const from = (start: number, samples: number, series: State, pod: string) =>
       series.map(([metric, value, labels]) =>
         reports(metric, `${'_ '.repeat(round * 5 + start)}${value}x${samples - 1} stale`, labels, `${pod}-${round}`),
       );
-    return [...from(0, 2, state, 'a'), ...from(2, 3, between, 'b')];
+    return [...from(0, 2, managed(state), 'a'), ...from(2, 3, between, 'b')];
   }).flat();
 }
+
+/** Adds the series that every RaftCluster has. */
+function managed(state: State): State {
+  return state.some(([metric]) => metric === 'suspended') ? state : [['suspended', 0], ...state];
+}
+
+/** The RaftCluster `name` is in each state for so many samples. An empty state exports nothing. */
+function phases(name: string, ...all: readonly (readonly [samples: number, State])[]): readonly string[] {
+  const samples = all.flatMap(([length, state]) => {
+    const exported = state.length > 0 ? managed(state) : [];
+    const values = new Map(
+      exported.map(([metric, value, labels]) => [reports(metric, '', { ...labels, name }), value]),
+    );
+    return Array.from({ length }, () => values);
+  });
+  const series = new Set(samples.flatMap((values) => [...values.keys()]));
+  return [...series].map((each) => each + samples.map((values) => values.get(each) ?? 'stale').join(' '));
+}
+
+const leads = (values: string, pod?: string) =>
+  operatorReports('leader_election_master_status', values, { name: 'raftcluster-operator' }, pod);
 
 const outage = (reason: string, tolerance?: number): State => [
   ['suspended', 0],
@@ -67,11 +89,49 @@ const causes: readonly (readonly [alert: string, after: string, State, Labels?])
   ['ReplicasBehind', '10m', [...following, ['members_behind', 1]]],
   ['MayHaveLostDisk', '3m', [...following, ['members', 1, { reason: 'MayHaveLostDisk' }]]],
   ['MemberMissing', '10m', [...following, ['ready', 0, { reason: 'MemberMissing' }]]],
+  ['RemovalUnconfirmed', '10m', [['stalled', 1, { reason: 'RemovalUnconfirmed' }]]],
   ['Stalled', '5m', [...following, ['stalled', 1, stuck]], stuck],
   ['DisruptionBlocked', '10m', [['disruption_blocked', 1, rollout]], rollout],
   ['GuardInactive', '15m', [['disruption_guarded', 0, conflict]], conflict],
 ];
 
+const endings: Readonly<Record<string, State>> = {
+  deleted: [],
+  suspended: [['suspended', 1]],
+  hibernating: outage('Hibernating'),
+  healthy,
+};
+const starting = outage('ScalingUp');
+
+/** States that resemble the cause of an alert, but must not raise it. */
+const similar: Readonly<Record<string, Readonly<Record<string, State>>>> = {
+  NoFaultTolerance: {
+    single: [
+      ['voters', 1],
+      ['fault_tolerance', 0],
+    ],
+  },
+  SharedNode: {
+    intolerant: [
+      ['fault_tolerance', 0],
+      ['node_fault_tolerance', 0],
+    ],
+  },
+  VoterNotLive: {
+    intolerant: [...following, ['dead_voters', 1], ['fault_tolerance', 0]],
+    removing: [...following, ['dead_voters', 1], ['oldest_dead_voter_age_seconds', 60]],
+  },
+  MemberMissing: { starting },
+  RemovalUnconfirmed: { stuck: [['stalled', 1, stuck]] },
+  Stalled: { starting, forbidden: [['stalled', 1, { reason: 'AdminForbidden' }]] },
+  GuardInactive: {
+    lifted: [['disruption_guarded', 0, { reason: 'GuardLifted' }]],
+    guarded: [...outage('NoLeader'), ['disruption_guarded', 1, { reason: 'EvictionsBlocked' }]],
+  },
+};
+
+const stall: State = [['stalled', 1, stuck]];
+const stalled = warning('Stalled', stuck);
 const overdue: State = [
   ['oldest_dead_voter_age_seconds', 2000],
   ['removal_delay_seconds', 60],
@@ -85,15 +145,58 @@ export const interruptionScenarios = [
   ...causes.flatMap(([alert, after, state, labels]) => [
     ...breaks.map(([name, between]) =>
       warning(alert, labels)(`fires on time despite recurring ${name}`, {
-        series: alternating(state, between),
+        series: alternating(state, between, after),
         firesAt: [after],
       }),
     ),
     warning(alert, labels)('is silent about a cause that keeps ending', {
-      series: alternating(state, healthy),
-      silentAt: [after, '65m'],
+      series: alternating(state, healthy, after),
+      silentAt: [after],
+    }),
+    warning(alert, labels)('is silent about a cause that ends just in time', {
+      series: [
+        leads('1x130'),
+        ...Object.entries({ ...endings, ...similar[alert] }).flatMap(([name, next]) =>
+          phases(name, [seconds(after) / 30 - 1, state], [4, next]),
+        ),
+      ],
+      silentAt: [after],
+    }),
+    warning(alert, labels)('does not count a gap that precedes the cause', {
+      series: Object.entries({ healthy, ...similar[alert] }).flatMap(([name, before]) =>
+        phases(name, [1, before], [2, []], [seconds(after) / 30, state]),
+      ),
+      silentAt: [`${seconds(after) + 60}s`],
     }),
   ]),
+  ...['SplitBrain', 'ViewsDisagree'].map((reason) =>
+    stalled(`fires on time despite ${reason}`, {
+      series: [leads('1x20'), ...phases('arc', [2, stall], [7, outage(reason)], [4, stall])],
+      firesAt: ['5m'],
+    }),
+  ),
+  stalled('fires on time if its replica loses the Lease for a while, and another one leads', {
+    series: [leads('1 1 0x6 1x9'), leads('1x20', 'operator-b'), ...phases('arc', [2, stall], [7, []], [4, stall])],
+    firesAt: ['5m'],
+  }),
+  stalled('is silent about a RaftCluster that is deleted soon after a failover', {
+    series: [
+      ...phases('arc', [6, stall], [9, []]),
+      leads('0x5 1x20', 'operator-b'),
+      reports('suspended', '_x6 0 stale', {}, 'operator-b'),
+      reports('stalled', '_x6 1 stale', stuck, 'operator-b'),
+    ],
+    silentAt: ['5m'],
+  }),
+  dead('is silent about a cause that ends just in time', {
+    series: [
+      leads('1x30'),
+      ...Object.entries(endings).flatMap(([name, next]) =>
+        phases(name, [12, healthy], [1, [...overdue, ['fault_tolerance', 0]]], [8, next]),
+      ),
+    ],
+    silentAt: ['7m', '9m'],
+  }),
   ...breaks.map(([name, between]) =>
     dead(`fires despite recurring ${name}`, {
       series: alternating([...overdue, ['fault_tolerance', 0]], between.length > 0 ? [...overdue, ...between] : []),
@@ -121,6 +224,7 @@ export const interruptionScenarios = [
     series: [
       reports('oldest_dead_voter_age_seconds', '0+30x33 stale'),
       reports('removal_delay_seconds', '60x33 stale'),
+      reports('suspended', '0x33 stale'),
       reports('fault_tolerance', '0x16 -1x16 stale'),
     ],
     firesAt: ['17m30s'],
@@ -139,16 +243,20 @@ export const interruptionScenarios = [
     silentAt: ['10m', '15m', '26m'],
     firesAt: ['27m'],
   }),
-  warning('RemovalUnconfirmed')('fires for a request whose member is no longer listed', {
-    series: alternating([['stalled', 1, { reason: 'RemovalUnconfirmed' }]], []),
-    firesAt: ['10m'],
-  }),
   warning('RemovalUnconfirmed')('leaves other stalls to their own alert', {
     series: [reports('stalled', '1x60', stuck)],
     silentAt: ['10m'],
   }),
-  scenariosOf('RaftClusterSuspended', ofCluster('info'))('fires on time despite a failover', {
-    series: [reports('suspended', '1x99 stale'), reports('suspended', '_x103 1x2800', {}, 'operator-b')],
-    firesAt: ['24h'],
-  }),
+  scenariosOf('RaftClusterSuspended', ofCluster('info'))(
+    'fires on time despite a failover, but not for a deleted RaftCluster',
+    {
+      series: [
+        reports('suspended', '1x2877 stale', { name: 'deleted' }, 'operator-b'),
+        leads('_x2870 1x20', 'operator-b'),
+        reports('suspended', '1x99 stale'),
+        reports('suspended', '_x103 1x2800', {}, 'operator-b'),
+      ],
+      firesAt: ['24h'],
+    },
+  ),
 ];

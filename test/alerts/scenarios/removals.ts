@@ -1,4 +1,4 @@
-import { hasLeader, ofCluster, reports, scenariosOf } from '../scenario.ts';
+import { ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const unconfirmed = scenariosOf('RaftClusterRemovalUnconfirmed', ofCluster('warning'));
 const stalled = scenariosOf('RaftClusterStalled', ofCluster('warning'));
@@ -63,14 +63,13 @@ export const removalScenarios = [
     silentAt: ['5m', '25m'],
   }),
   stalled('is silent about a spec that is corrected within four minutes', {
-    series: [reports('stalled', '1x8 stale', { reason: 'InvalidSpec' }), hasLeader(9)],
+    series: [reports('stalled', '1x8 stale', { reason: 'InvalidSpec' })],
     silentAt: ['4m', '5m', '10m'],
   }),
   stalled('keeps firing through a failover, and ends five minutes after the correction', {
     series: [
       reports('stalled', '1x14 stale', { reason: 'AdminForbidden' }),
       reports('stalled', '_x17 1x9 stale', { reason: 'AdminForbidden' }, 'operator-b'),
-      hasLeader(17),
     ],
     labels: { reason: 'AdminForbidden' },
     firesAt: ['7m', '8m', '9m', '13m', '17m'],

@@ -1,4 +1,4 @@
-import { hasLeader, ofCluster, reports, scenariosOf } from '../scenario.ts';
+import { ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const intolerant = scenariosOf('RaftClusterNoFaultTolerance', ofCluster('warning'));
 const shared = scenariosOf('RaftClusterSharedNode', ofCluster('warning'));
@@ -172,14 +172,13 @@ export const voterScenarios = [
     silentAt: ['3m', '25m'],
   }),
   lostDisk('is silent about a pod that starts after all', {
-    series: [reports('members', '1x4 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }), hasLeader(1)],
+    series: [reports('members', '1x4 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' })],
     silentAt: ['2m', '3m', '10m'],
   }),
   lostDisk('keeps firing through a failover', {
     series: [
       reports('members', '1x24 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }),
       reports('members', '_x27 1x9 stale', { verdict: 'Keep', reason: 'MayHaveLostDisk' }, 'operator-b'),
-      hasLeader(27),
     ],
     firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],
@@ -212,7 +211,6 @@ export const voterScenarios = [
     series: [
       reports('ready', '0x24 stale', { reason: 'MemberMissing' }),
       reports('ready', '_x27 0x9 stale', { reason: 'MemberMissing' }, 'operator-b'),
-      hasLeader(27),
     ],
     firesAt: ['12m', '13m', '14m', '18m', '22m'],
     silentAt: ['25m'],

@@ -1,11 +1,11 @@
-import { hasLeader, ofCluster, reports, scenariosOf } from '../scenario.ts';
+import { ofCluster, reports, scenariosOf } from '../scenario.ts';
 
 const refused = scenariosOf('RaftClusterWritesRefused', ofCluster('critical'));
 const behind = scenariosOf('RaftClusterReplicasBehind', ofCluster('warning'));
 
 export const writeScenarios = [
   behind('fires after ten minutes, and ends five minutes after the member has caught up', {
-    series: [reports('members_behind', '1x39 stale'), hasLeader(1)],
+    series: [reports('members_behind', '1x39 stale')],
     silentAt: ['9m30s', '26m'],
     firesAt: ['10m', '24m'],
     annotations: {
@@ -16,7 +16,7 @@ export const writeScenarios = [
     },
   }),
   behind('is silent about a member that catches up within nine minutes', {
-    series: [reports('members_behind', '1x17 stale'), hasLeader(1)],
+    series: [reports('members_behind', '1x17 stale')],
     silentAt: ['5m', '10m', '15m'],
   }),
   refused('fires after a minute of refused writes', {
