@@ -42,7 +42,7 @@ STOPSIGNAL SIGTERM
 ENTRYPOINT ["/nodejs/bin/node", "--max-semi-space-size=4", "--v8-pool-size=1", "--no-separate-gc-phases", "--no-wasm-tier-up", "--no-wasm-dynamic-tiering", "/operator/operator.mjs"]
 # Clear the CMD of the base image.
 CMD []
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ARG REVISION=
 ARG SOURCE=
 LABEL org.opencontainers.image.title="raftcluster-operator" \

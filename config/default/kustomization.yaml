@@ -3,7 +3,7 @@
 # Use an overlay to set your image and, optionally, the namespace:
 #
 #   resources: [../config/default]
-#   images: [{name: raftcluster-operator, newName: registry.example.com/raftcluster-operator, newTag: 0.4.0}]
+#   images: [{name: raftcluster-operator, newName: registry.example.com/raftcluster-operator, newTag: 0.5.0}]
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: raftcluster-system

@@ -58,7 +58,7 @@ spec:
       containers:
         - name: operator
           # This image is not published yet. See docs/installation.md to use your own.
-          image: raftcluster-operator:0.4.0
+          image: raftcluster-operator:0.5.0
           imagePullPolicy: IfNotPresent
           # Operator flags. The entrypoint of the image already sets the Node.js flags.
           args:
