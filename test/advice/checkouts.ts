@@ -1,13 +1,25 @@
 /** Other versions of the product, in temporary folders that use the packages installed here. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, globSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
 import { reworded } from './nonsense.ts';
 import { builders } from './source-rules.ts';
 
 const root = join(import.meta.dirname, '../..');
+
+/** Helpers of `plugin.ts` that are one folder higher up to version 0.4.0. */
+const movedHelpers = ['test/cli/fakes/fake-cluster.ts', 'test/cli/report/screen.ts'];
 
 /** A copy of `product` with nonsense in place of every sentence of `src`. The caller deletes it. */
 export function rewordedCheckout(product = root): string {
@@ -25,6 +37,10 @@ export function releasedCheckout(commit: string): string {
   const archive = join(folder, 'source.tar');
   execFileSync('git', ['archive', '--output', archive, commit, 'src', 'test', 'package.json'], { cwd: root });
   execFileSync('tar', ['-xf', archive, '-C', folder]);
+  for (const path of movedHelpers.map((helper) => join(folder, helper)).filter((each) => !existsSync(each))) {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, `export * from '../${basename(path)}';\n`);
+  }
   return folder;
 }
 
