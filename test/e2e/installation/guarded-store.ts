@@ -1,5 +1,6 @@
 import { deletionsIn } from '../harness/invariants/deletions.ts';
 import type { Deletion } from '../harness/invariants/deletions.ts';
+import { requestAnnotation } from '../../../src/api/annotations.ts';
 import type { RaftClusterStatus } from '../../../src/api/raftcluster.ts';
 import type { Bed } from '../../testbed/bed.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
@@ -58,6 +59,19 @@ export class GuardedStore {
 
   async scaleTo(replicas: number): Promise<void> {
     await this.#bed.kube.scale(this.namespace, 'arc', replicas);
+  }
+
+  async scaleOnceAllowed(replicas: number): Promise<void> {
+    await waitUntil(`the scale-down guard to allow ${replicas} pods`, waitOptions, () =>
+      this.scaleTo(replicas).then(() => true),
+    );
+  }
+
+  /** Returns a status that the running operator wrote. `request` must differ from the last one. */
+  async reconciled(request: string): Promise<RaftClusterStatus> {
+    const metadata = { annotations: { [requestAnnotation]: request } };
+    await this.#bed.kube.patch({ ...raftClusters, namespace: this.namespace, name: 'arc' }, { metadata });
+    return this.becomes(`the request "${request}"`, (status) => status.lastHandledReconcileAt === request);
   }
 
   /** The next removal request has no effect and gets no response. */

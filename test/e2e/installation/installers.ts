@@ -11,7 +11,7 @@ import { followPage } from '../harness/users/follow-page.ts';
 import type { Installation } from './installation.ts';
 import type { Released } from './released-operator.ts';
 
-/** One way to install the operator, with the scale-down guard and the disruption guard. */
+/** One way to install the operator, with planned scaling, the scale-down guard and the disruption guard. */
 export interface Installer {
   /** Applies the previous release's manifests with this image tag. */
   applyReleased(tag: string): Promise<void>;
@@ -35,7 +35,7 @@ export function helmInstaller(bed: Bed, operator: Installation, released: Releas
         '--create-namespace',
         '--wait',
         '--timeout=90s',
-        `--set=image.tag=${tag},disruptionGuard.rollouts=true,scaleDownGuard.enabled=true`,
+        `--set=image.tag=${tag},disruptionGuard.rollouts=true,scaleDownGuard.enabled=true,rbac.scaleStatefulSets=true`,
         `--set-json=extraEnv=${JSON.stringify(operator.environment)}`,
       );
     },
@@ -60,7 +60,8 @@ export function kustomizeInstaller(bed: Bed, operator: Installation, released: R
   const applyAll = async (source: string, tag: string): Promise<void> => {
     rmSync(config, { force: true });
     symlinkSync(source, config);
-    for (const part of ['rbac-disruption', 'guard']) await operator.kubectl('apply', '-k', join(config, part));
+    for (const part of ['rbac-disruption', 'rbac-scaling', 'guard'])
+      await operator.kubectl('apply', '-k', join(config, part));
     await applyOverlay(tag);
   };
   return {

@@ -18,8 +18,10 @@ import type { Variables } from '../plugin/shell.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
 import type { Installation } from './installation.ts';
 import type { Installer } from './installers.ts';
+import { lastRelease } from './released-operator.ts';
 import type { Release } from './released-operator.ts';
 import type { StoreKind } from './store-kinds.ts';
+import { beginDelay, beginScaleUp } from './unfinished-work.ts';
 
 /** Holds RaftClusters that use every spec field between them. Their StatefulSets do not exist. */
 const specimens = 'specimens';
@@ -46,7 +48,8 @@ interface Stage {
 
 /**
  * Installs the previous release, and follows the upgrade guide and the rollback guide, each during a removal. Then it
- * runs the current operator with the previous CRD and roles.
+ * runs the current operator with the previous CRD and roles. With the last release, a removal delay and an etcd
+ * scale-up also span each change.
  */
 export async function upgradeAndRollBack(
   bed: Bed,
@@ -55,6 +58,7 @@ export async function upgradeAndRollBack(
   { version, config, kind }: Previous,
 ): Promise<void> {
   const hasDeletionGuard = version !== '0.1.0';
+  const isLast = version === lastRelease.version;
   // A leader that finds a request in flight sends that store no other until it expires, so each direction has a store.
   const [store, otherStore, plugin] = await Promise.all([
     GuardedStore.start(bed, 'upgrade', 4, kind),
@@ -69,7 +73,12 @@ export async function upgradeAndRollBack(
   ];
   const user = { ...userEnvironment(bed, plugin), KUBECONFIG: bed.adminKubeconfig };
 
-  await Promise.all([enableGuards(stage), enableGuards(otherStage)]);
+  const guard = (each: GuardedStore) => enableGuards({ bed, operator, store: each });
+  const [unfinished] = await Promise.all([
+    Promise.all(isLast ? [beginDelay(bed, guard), beginScaleUp(bed, guard)] : []),
+    guard(store),
+    guard(otherStore),
+  ]);
   if (hasDeletionGuard) await enableDeletionGuard(stage, config);
   const beforeUpgrade = await hangRemoval(stage);
   await installer.upgrade();
@@ -81,22 +90,24 @@ export async function upgradeAndRollBack(
     expectContinued(stage, beforeUpgrade),
     enableDeletionGuard(stage, 'config'),
     expectCheck(user, /^ok +Operator version: .* \(commit [0-9a-f]{12}/m, 0),
+    ...unfinished.map((work) => work.afterUpgrade()),
   ]);
-  expect(await withFindings(bed)).not.toEqual([]);
+  const diagnosed = await withFindings(bed);
+  expect(diagnosed).not.toEqual([]);
 
   await followPage(bed, 'docs/reference/older-versions.md', 'Roll back', (script) => script);
   await installer.rollBack();
   await onlyImage(operator, 'previous');
-  await operator.kubectl('annotate', 'raft/arc', '-n', store.namespace, '--overwrite', `${requestAnnotation}=again`);
   await Promise.all([
     expectContinued(otherStage, beforeRollback),
     rewriteStatuses(bed, operator),
-    store.becomes('a status of the older operator', ({ lastHandledReconcileAt }) => lastHandledReconcileAt === 'again'),
+    store.reconciled('again'),
+    ...unfinished.map((work) => work.afterRollback()),
     // The Lease still has the annotations of the newer leader.
     expectCheck(user, new RegExp(`^FAILED +Operator version: The leader runs ${version} .* older than`, 'm'), 1),
   ]);
-  // The plugin would take findings that the older operator left behind for current advice.
-  expect(await withFindings(bed)).toEqual([]);
+  // The plugin would take findings that an operator before 0.4.0 left behind for current advice.
+  expect(await withFindings(bed)).toEqual(version === '0.4.0' ? diagnosed : []);
   if (hasDeletionGuard) await expectDeletionGuarded(stage);
   else await store.becomes('no deletion guard', ({ deletionGuard }) => deletionGuard === undefined);
   const observed = specs.map((spec) =>
@@ -110,10 +121,10 @@ export async function upgradeAndRollBack(
   if (version === '0.1.0') await expectOutdatedManifests(stage);
   await expectCheck(user, /^FAILED +CRD: .* older/m, 1);
   await expectGuarded(stage);
-  // An older CRD erases the spec fields that it lacks. That of 0.3.0 lacks only status fields.
-  if (version === '0.3.0') expect(await reconciledSpecs(bed)).toEqual(observed);
+  // An older CRD erases the spec fields that it lacks. Those since 0.3.0 lack only status fields.
+  if (['0.3.0', '0.4.0'].includes(version)) expect(await reconciledSpecs(bed)).toEqual(observed);
   else expect(await reconciledSpecs(bed)).not.toEqual(observed);
-  await expectOneEviction(stage);
+  await Promise.all([expectOneEviction(stage), ...unfinished.map(async (work) => work.afterSecondUpgrade?.())]);
 
   // The steps for older builds.
   await store.becomes('a budget for three live voters', ({ disruptionGuard }) => disruptionGuard?.minAvailable === 2);
@@ -128,7 +139,8 @@ async function enableGuards(stage: Stage): Promise<void> {
   await bed.kube.patch(namespace, { metadata: { labels: guardedLabel } });
   await store.guard();
   await store.patch({ scaleDownGuard: 'Enforce', disruptionGuard: { evictions: true, rollouts: true } });
-  await store.becomes('four voters', (status) => status.voters === 4 && isReady(status));
+  const { length } = await store.voters();
+  await store.becomes(`${length} voters`, (status) => status.voters === length && isReady(status));
   await expectGuarded(stage);
 }
 
@@ -154,7 +166,7 @@ async function applySpecimens(bed: Bed): Promise<readonly RaftClusterSpec[]> {
 async function hangRemoval(stage: Stage) {
   const { store } = stage;
   await store.hangNextRemoval();
-  await waitUntil('the scale-down guard to allow three pods', waitOptions, () => store.scaleTo(3).then(() => true));
+  await store.scaleOnceAllowed(3);
   await store.inMidRemoval();
   const { removal, members } = await store.becomes('a removal', (status) => status.removal !== undefined);
   const id = members?.find(({ ordinal }) => ordinal === 3)?.id ?? 'arc-3';
@@ -164,9 +176,8 @@ async function hangRemoval(stage: Stage) {
 
 /** The next leader keeps the guards, sends no second request, and verifies the first one when it takes effect. */
 async function expectContinued(stage: Stage, before: Awaited<ReturnType<typeof hangRemoval>>): Promise<void> {
-  const { operator, store } = stage;
-  await operator.kubectl('annotate', 'raft/arc', '-n', store.namespace, `${requestAnnotation}=now`);
-  const { removal } = await store.becomes('a new status', (status) => status.lastHandledReconcileAt === 'now');
+  const { store } = stage;
+  const { removal } = await store.reconciled('now');
   expect(removal).toEqual(before.removal);
   await expectGuarded(stage);
   expect(store.deletions).toMatchObject([{ member: 'arc-3', status: undefined }]);
