@@ -65,6 +65,7 @@ const cases = [
   ['openbao', 'a pod that is stuck Terminating', emulated.openBaoOnDeadNode],
   ...bitnamiCases,
   ...claimCases,
+  ...interruptions.lastReleaseCases,
 ] as const;
 
 let suite: Suite;

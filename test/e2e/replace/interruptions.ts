@@ -5,6 +5,7 @@ import { holdFinalizer } from '../../../src/cli/replace/hold.ts';
 import { Guard } from '../disruption/guarded.ts';
 import type { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { Scene } from '../harness/scene.ts';
+import { hasReleasedCommit, installReleasedPlugin, lastRelease } from '../installation/released-operator.ts';
 import { joinExisting, underWrites } from './etcd.ts';
 import { Site } from './site.ts';
 
@@ -55,14 +56,41 @@ export async function killedAfterEveryStep(scene: Scene): Promise<void> {
     while (!taken.includes('Promoted learner')) {
       taken.push(...stepsIn(await killAfter(steps, stage)));
       await stage.writes.more(20);
-      // The next run would otherwise wait for the Lease to expire.
-      await new Guard(scene).kubectl('patch', 'lease/raft-restart-arc', '-p', '{"spec":{"holderIdentity":null}}');
+      await releaseLease(scene);
     }
-    // An election can repeat the transfer, or make it unnecessary.
-    const isCertain = (step: Step) => step !== 'Transferred leadership';
     expect(taken.filter(isCertain)).toEqual(steps.filter(isCertain));
   });
   expect(stepsIn(last)).toEqual([]);
+}
+
+/** A clone without the history has none. */
+export const lastReleaseCases = (
+  hasReleasedCommit ? (['Stopping pod', 'Removed member', 'Added a learner', 'Deleted PVC'] as const) : []
+).map(
+  (step) =>
+    [
+      'etcd',
+      `begun by the last release, and killed after "${step}"`,
+      (scene: Scene) => begunByLastRelease(scene, step),
+    ] as const,
+);
+
+/** The two plugins take each step once between them. */
+async function begunByLastRelease(scene: Scene, step: Step): Promise<void> {
+  const folder = await installReleasedPlugin(
+    scene.suite.bed.run.folder(`plugin-of-${scene.namespace}`),
+    lastRelease.commit,
+  );
+  const released = `env PATH="${folder}:$PATH"`;
+  let first = '';
+  const last = await interrupted(scene, async (stage) => {
+    expect((await stage.site.admin.run(`${released} kubectl raft version`)).output).toContain(lastRelease.version);
+    first = await killAfter([step], { ...stage, command: `${released} ${stage.command}` });
+    await stage.writes.more(20);
+    await releaseLease(scene);
+  });
+  expect([...stepsIn(first), ...stepsIn(last)].filter(isCertain)).toEqual(steps.filter(isCertain));
+  expect(stepsIn(last)).toContain('Promoted learner');
 }
 
 export async function leaseExpires(scene: Scene): Promise<void> {
@@ -169,6 +197,16 @@ async function whileVoterIsDown(step: Step, stage: Stage, check: (output: string
   await raft.becomes(`${otherVoter} live`, ({ members = [] }) =>
     members.some(({ id, live }) => id === otherVoter && live),
   );
+}
+
+/** The next run would otherwise wait for the Lease of a killed one to expire. */
+async function releaseLease(scene: Scene): Promise<void> {
+  await new Guard(scene).kubectl('patch', 'lease/raft-restart-arc', '-p', '{"spec":{"holderIdentity":null}}');
+}
+
+/** An election can repeat the transfer, or make it unnecessary. */
+function isCertain(step: Step): boolean {
+  return step !== 'Transferred leadership';
 }
 
 function stepsIn(output: string): readonly Step[] {
