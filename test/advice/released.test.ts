@@ -6,7 +6,7 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 
 import * as decoder from '../../src/api/decode.ts';
 import { storedObject } from '../api/raft-cluster-object.ts';
-import { hasReleasedCommit } from '../e2e/installation/released-operator.ts';
+import { hasReleasedCommit, lastRelease } from '../e2e/installation/released-operator.ts';
 import { fullStatus } from '../e2e/manifests/status.ts';
 import { addTests, releasedCheckout } from './checkouts.ts';
 import { statusIn } from './decisions.ts';
@@ -16,8 +16,9 @@ import * as plugin from './plugin.ts';
 /** The last release whose status has no findings. */
 const commit = 'a5916bc6';
 
-async function loadReleased() {
-  const checkout = releasedCheckout(commit);
+async function loadReleased(revision: string) {
+  if (!hasReleasedCommit) return { operator, plugin, decoder };
+  const checkout = releasedCheckout(revision);
   afterAll(() => rmSync(checkout, { recursive: true }));
   addTests(checkout, 'advice');
   return {
@@ -27,7 +28,8 @@ async function loadReleased() {
   };
 }
 
-const released = hasReleasedCommit ? await loadReleased() : { operator, plugin, decoder };
+const released = await loadReleased(commit);
+const last = await loadReleased(lastRelease.commit);
 const incidents = Object.keys(operator.incidents);
 
 (hasReleasedCommit ? describe : describe.skip)(`the release of ${commit}`, () => {
@@ -57,28 +59,6 @@ const incidents = Object.keys(operator.incidents);
     expect(JSON.parse(json)).toMatchObject({ voters: 5, liveVoters: 5 });
   });
 
-  test.each(incidents)('has a plugin that reads this operator if %s', async (incident) => {
-    const objects = await operator.objectsAfter(incident);
-    const [ours, theirs] = [
-      await plugin.statusOfRaftCluster(objects),
-      await released.plugin.statusOfRaftCluster(objects),
-    ];
-    expect(theirs.exitStatus).toBe(ours.exitStatus);
-    expect(theirs.wide).not.toContain('[object');
-  });
-
-  test.each(incidents)('has an operator that this plugin reads if %s', async (incident) => {
-    const objects = await released.operator.objectsAfter(incident);
-    const [ours, theirs] = [
-      await plugin.statusOfRaftCluster(objects),
-      await released.plugin.statusOfRaftCluster(objects),
-    ];
-    expect(ours.exitStatus).toBe(theirs.exitStatus);
-    expect(Object.keys(JSON.parse(ours.json) as object)).toEqual(
-      expect.arrayContaining(Object.keys(JSON.parse(theirs.json) as object)),
-    );
-  });
-
   test.each([
     ['a majority crash-loops', 'QuorumHealthy'],
     ['the budget is denied', 'DisruptionGuarded'],
@@ -87,5 +67,26 @@ const incidents = Object.keys(operator.incidents);
     const { message } = statusIn(objects).conditions?.find(({ type }) => type === condition) ?? {};
     expect(message).toContain('kubectl ');
     expect((await plugin.statusOfRaftCluster(objects)).wide.replaceAll(/\s+/g, ' ')).toContain(message);
+  });
+});
+
+(hasReleasedCommit ? describe : describe.skip).each([
+  [commit, released],
+  [lastRelease.commit, last],
+])('the release of %s', (_, other) => {
+  test.each(incidents)('has a plugin that reads this operator if %s', async (incident) => {
+    const objects = await operator.objectsAfter(incident);
+    const [ours, theirs] = [await plugin.statusOfRaftCluster(objects), await other.plugin.statusOfRaftCluster(objects)];
+    expect(theirs.exitStatus).toBe(ours.exitStatus);
+    expect(theirs.wide).not.toContain('[object');
+  });
+
+  test.each(incidents)('has an operator that this plugin reads if %s', async (incident) => {
+    const objects = await other.operator.objectsAfter(incident);
+    const [ours, theirs] = [await plugin.statusOfRaftCluster(objects), await other.plugin.statusOfRaftCluster(objects)];
+    expect(ours.exitStatus).toBe(theirs.exitStatus);
+    expect(Object.keys(JSON.parse(ours.json) as object)).toEqual(
+      expect.arrayContaining(Object.keys(JSON.parse(theirs.json) as object)),
+    );
   });
 });
