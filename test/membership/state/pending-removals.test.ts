@@ -91,8 +91,8 @@ describe('a removal request whose receiver is frozen', () => {
   test('does not hold up another attempt while the member stays dead', () => {
     const world = awaitingResponse().leader('arc-1').hangs('arc-0');
     world.reconcile();
-    // The new leader restarts the removal delay.
-    expect(world.polledFor(60_010).reconcile().removal?.id).toBe('arc-5');
+    // The removal delay has resumed under the new leader, and the wait for the first request has ended.
+    expect(world.polledFor(25_010).reconcile().removal?.id).toBe('arc-5');
     expect(pending(world)).toEqual(['arc-6']);
     expect(rowOf(world, 'arc-6')?.message).toContain('may still take effect');
   });
