@@ -82,14 +82,16 @@ async function survivors(promtool: string, mutations: readonly Mutation[], round
     open.map(({ rule }) => trialOf(rule, scenariosFor(rule).slice(round, round + 1))),
   );
   // The mutated rule must fail by behaving differently, not by being invalid.
-  const detected = open.filter(({ what }, index) => {
-    const error = errors[index] ?? '';
-    if (error !== '') assert.match(error, /^ +exp:/m, what);
-    return error !== '';
-  });
+  const detected = new Set(
+    open.filter(({ what }, index) => {
+      const error = errors[index] ?? '';
+      if (error !== '') assert.match(error, /^ +exp:/m, what);
+      return error !== '';
+    }),
+  );
   return survivors(
     promtool,
-    mutations.filter((each) => !detected.includes(each)),
+    mutations.filter((each) => !detected.has(each)),
     round + 1,
   );
 }
