@@ -36,6 +36,9 @@ const coverage = [
 ];
 const tests = RegExp.escape(join(import.meta.dirname, '../../test/'));
 const covered = `(${coveredFolders.join('|')})/`;
+/** Unit tests that replay many seeds or interrupt a command at every step. They take minutes, so the extended lane runs them. */
+const sweeps = '(simulation/search/regressions|cli/replace/interruptions|documents/failing-commands)\\.test';
+export const unitSweeps = jest('unit tests: regression seeds and interruptions', 'unit', { files: tests + sweeps });
 const seeds = /^\d+ seeds from/;
 
 /** Within each kind, the longest steps come first. */
@@ -45,7 +48,7 @@ export const core: readonly Step[] = withSetup(coreBinaries, [
     shown: /^Jest: |\.ts +\|/,
   },
   ...checks,
-  jest('unit tests: all others', 'unit', { files: `${tests}(?!${covered})` }),
+  jest('unit tests: all others', 'unit', { files: `${tests}(?!${covered}|${sweeps})` }),
   { ...script('simulation: 500 random seeds', 'test/simulation/search/random.ts', '--seeds=500'), shown: seeds },
   {
     ...suite('simulation: every scenario, with golden files', 'test/simulation/golden/main.ts'),

@@ -6,7 +6,7 @@ import { laneSeeds } from '../../test/e2e/nats-search/tally.ts';
 import { endToEnd, jest, real, script, suite } from '../steps/commands.ts';
 import { goFailures, goTests } from '../steps/go-tests.ts';
 import type { Step } from '../steps/step.ts';
-import { admissionFiles } from './core.ts';
+import { admissionFiles, unitSweeps } from './core.ts';
 import { failureMatrix, natsSearch, rewordedMatrix, smokeTests, twinRuns } from './long.ts';
 import { allBinaries, bundle, withSetup } from './setup.ts';
 
@@ -32,6 +32,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     ...(hasContainerEngine ? [image] : []),
     script('make plugin with the oldest supported npm', 'test/release/oldest-npm.check.ts'),
     suite('mutation: every condition and boundary of the disruption guard', 'test/mutation/main.ts'),
+    unitSweeps,
     // The core lane runs seed 1.
     { ...suite('simulation: scenarios with more seeds', 'test/simulation/scenarios/main.ts'), env: { SEED: '2,3' } },
     suite('simulation: crashes in the scenarios', 'test/simulation/crash/main.ts', '--brief', '--most=350'),
