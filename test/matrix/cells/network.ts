@@ -86,7 +86,10 @@ function cutOff(store: StoreName, cause: RegExp, damage: Damage): ReturnType<Fai
     setup: { probe: 'cluster' },
     fail: async (subject) => {
       await damage(subject, serviceOf(subject, network));
-      subject.everySecond(() => enforceNetwork(subject.cluster, subject.twin.namespace, network));
+      const enforce = () => enforceNetwork(subject.cluster, subject.twin.namespace, network);
+      // The new pods can start before the next second, and would then find each other.
+      await enforce();
+      subject.everySecond(enforce);
       await subject.lose(subject.twin.store.voters);
       await subject.wait(GRACE, () => false);
     },
