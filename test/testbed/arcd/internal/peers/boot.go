@@ -20,7 +20,9 @@ func (p *Peers) boot(ctx context.Context) {
 		return
 	}
 	for {
-		if _, leader := p.core.Leader(); leader != "" {
+		// A leader's last message to a removed member can reach the empty node that took its address.
+		isStranger := p.core.WasEmpty() && !p.core.Lists(p.options.NodeID)
+		if _, leader := p.core.Leader(); leader != "" && !isStranger {
 			return
 		}
 		if p.joinThroughSeeds(ctx) {
