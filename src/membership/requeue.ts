@@ -41,7 +41,7 @@ export function requeueAt(
   ];
   const moments = [
     now + settings.pollInterval,
-    ...waitEnds.filter((at) => at < due - skipWindow || at > due),
+    ...waitEnds.filter((at) => Math.ceil(at) < due - skipWindow || at > due),
     ...planned.filter((at) => at !== undefined),
     ...[...memory.staleClaims.values()].map((since) => since + staleClaimGrace),
     ...[...memory.failures.values()].map(({ firstAt }) => firstAt + stallAfter),
@@ -97,10 +97,11 @@ function nextReports(context: Context): readonly number[] {
     if (hasFailed) return now.monotonic + troubledInterval;
     const timer = silenceTimerOf(target, memory);
     if (!timer) return now.monotonic + soonest;
-    if (now.monotonic < timer.since + settings.delay)
-      return now.monotonic + (timer.resumedAt === undefined ? longestSilence : troubledInterval);
+    const end = timer.since + settings.delay;
+    if (timer.wasInterrupted && now.monotonic < end) return now.monotonic + troubledInterval;
+    const next = now.monotonic + longestSilence;
     // After the delay, a missed election costs less than polling a blocked member's store forever.
-    return isCumulative(timer.report, traits) ? [] : now.monotonic + longestSilence;
+    return next >= end && isCumulative(timer.report, traits) ? [] : next;
   });
 }
 

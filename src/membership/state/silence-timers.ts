@@ -25,6 +25,8 @@ export interface SilenceTimer {
   readonly observed: number | undefined;
   /** When the last break ended. */
   readonly resumedAt: number | undefined;
+  /** Whether there has been a break other than a late first report, which a busy operator causes on a healthy store. */
+  readonly wasInterrupted: boolean;
   /** The start of the absence timer that it belongs to. */
   readonly absentSince: number;
   /** The last sign of life during this absence. */
@@ -136,7 +138,10 @@ function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: P
   const isMember = leader.view.configuration.some((member) => member.id === id);
   // A member that was added after its ordinal became absent does not inherit that time.
   const isNew = before ? isMember && !before.isMember : !wasListed(id, facts);
-  const hasResumed = before ? followsBreak(report, before, poll, inputs.traits) : beginsLate(subject, poll, inputs);
+  const isInterrupted = before
+    ? followsBreak(report, before, poll, inputs.traits)
+    : beganInBreak(subject, poll, inputs);
+  const hasResumed = isInterrupted || (!before && leader.queriedAt - absentSince > longestGap);
   const kept = isNew ? 0 : keptSilence(subject, before, { report, contact }, inputs);
   const start = isNew || hasResumed ? report.respondedAt - kept : (before?.since ?? absentSince);
   const since = Math.max(start, heardAt ?? -Infinity);
@@ -145,6 +150,7 @@ function afterReport(subject: Subject, before: SilenceTimer | undefined, poll: P
     since,
     observed: state.leader ? elapsed : Math.min(kept, elapsed),
     resumedAt: hasResumed ? report.respondedAt : before?.resumedAt,
+    wasInterrupted: isInterrupted || before?.wasInterrupted === true,
     absentSince,
     heardAt,
     outlivedIfGoneBy:
@@ -165,9 +171,9 @@ function keptSilence(
   return before?.observed ?? restoredSilence(subject, report, inputs);
 }
 
-/** Whether a break lies between the start of the absence and this process's first report. */
-function beginsLate(subject: Subject, { leader, absentSince, awake }: Poll, inputs: Inputs): boolean {
-  if (!awake || awake.since > absentSince || leader.queriedAt - absentSince > longestGap) return true;
+/** Whether the absence began before this process saw the store awake. */
+function beganInBreak(subject: Subject, { absentSince, awake }: Poll, inputs: Inputs): boolean {
+  if (!awake || awake.since > absentSince) return true;
   // Only a poll shows a lost disk, so a new operator leader finds it after the store is awake.
   return absentSince - awake.since <= longestGap && storedSilenceOf(subject, inputs) !== undefined;
 }

@@ -97,6 +97,7 @@ function expandSilence(code: string, leader: number, hasHeartbeats: boolean): Si
     since: code === timerCodes.justSilent ? thisTick : lastTick,
     observed: 0,
     resumedAt: undefined,
+    wasInterrupted: false,
     absentSince,
     heardAt: undefined,
     outlivedIfGoneBy: undefined,
