@@ -14,8 +14,6 @@ export type ConnectionFact =
         | 'ConnectionClosed'
         /** A TLS server would close it in the same way. */
         | 'PlainConnectionClosed'
-        /** Every pod is Ready, and none accepts a connection. No single read shows this. */
-        | 'ReadyPodsUnreachable'
         | 'ServerUsesTls'
         | 'ServerLacksTls'
         | 'NotHttp'

@@ -51,6 +51,8 @@ export interface TooFewLivePods {
 export type ProblemSymptom =
   | { readonly kind: 'StatefulSetMissing' }
   | { readonly kind: 'LeaderOutside' }
+  /** Every pod is Ready, and none accepts a connection. */
+  | { readonly kind: 'ReadyPodsUnreachable' }
   /** `name` is what the pod calls its member. */
   | { readonly kind: 'NameMismatch'; readonly pod: string; readonly name: string }
   | { readonly kind: 'VoterRenamed'; readonly pod: string }

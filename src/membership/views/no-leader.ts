@@ -159,8 +159,10 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
   if (outOfReach !== undefined) return problem('Unmanaged', outOfReach);
   const stuck = stuckPods({ facts, settings, raft });
   const { reason, message } = firstReadFailure(raft, stuck) ?? noResponse(facts, raft);
-  const fact = areReadyPodsUnreachable(facts, raft) ? ({ kind: 'ReadyPodsUnreachable' } as const) : undefined;
-  return problem(reason, text`${withFact(message, fact)}${describeNotRunning(stuck)}`);
+  const cause = areReadyPodsUnreachable(facts, raft)
+    ? text`${asSentence(message)} ${symptom({ kind: 'ReadyPodsUnreachable' })}`
+    : message;
+  return problem(reason, text`${cause}${describeNotRunning(stuck)}`);
 }
 
 /** Whether every pod is Ready and unreachable, for no cause that the driver recognizes. A wrong port looks like this. */

@@ -15,7 +15,6 @@ const rows: { readonly [Kind in DriverFact['kind']]: Row<Kind> } = {
   PlainConnectionClosed: ['EditSpec'],
   ServerUsesTls: ['EditSpec'],
   ServerLacksTls: ['EditSpec'],
-  ReadyPodsUnreachable: [''],
   NotHttp: ['EditSpec'],
   CaUnknown: ['EditSpec'],
   ClientCertificateRejected: ['EditSpec'],

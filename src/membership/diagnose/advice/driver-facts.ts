@@ -52,8 +52,6 @@ const table: { readonly [Kind in DriverFact['kind']]: (fact: Fact<Kind>) => read
   // A sidecar with strict mTLS closes connections from outside its mesh without a response.
   ConnectionClosed: () => [closeCauses],
   PlainConnectionClosed: () => [['EditSpec', 'set spec.admin.scheme to HTTPS', 'If the store uses TLS'], closeCauses],
-  // A pod stays Ready for a while after its server has stopped, so this is no evidence for a change.
-  ReadyPodsUnreachable: () => ['Every pod is Ready, so check that the store listens on spec.admin.port.'],
   ServerUsesTls: () => [['EditSpec', 'Set spec.admin.scheme to HTTPS']],
   ServerLacksTls: () => [['EditSpec', 'Set spec.admin.scheme to HTTP']],
   NotHttp: () => [['EditSpec', 'Check spec.admin.scheme and spec.admin.port']],

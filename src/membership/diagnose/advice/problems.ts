@@ -16,6 +16,8 @@ export const problemAdvice: AdviceTable<ProblemSymptom> = {
   LeaderOutside: described('EditMemberSets', {
     lead: 'Add its StatefulSet, or transfer leadership to one of those pods',
   }),
+  // A pod stays Ready for a while after its server has stopped, so this is no evidence for a change.
+  ReadyPodsUnreachable: () => 'Every pod is Ready, so check that the store listens on spec.admin.port.',
   NameMismatch: ({ pod, name }, cluster) =>
     described('EditMemberSets', { lead: namingAdvice(pod, name), tail: '' })(undefined, cluster),
   VoterRenamed: ({ pod }) =>
