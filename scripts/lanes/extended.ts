@@ -14,9 +14,9 @@ import { allBinaries, bundle, withSetup } from './setup.ts';
 const arcd = { folder: 'test/testbed/arcd', env: { GOFLAGS: '-trimpath' } } as const;
 const needsPrometheus = { shown: /(is|are) skipped/, after: [allBinaries.name] };
 
-/** The scenarios come first, because they take longest. */
+/** The scenarios and the rollbacks come first, because they take longest. */
 const endToEndFiles = [
-  ...new Set(['e2e', ...globSync('test/e2e/*.test.ts').map((file) => basename(file, '.test.ts'))]),
+  ...new Set(['e2e', 'rollback', ...globSync('test/e2e/*.test.ts').map((file) => basename(file, '.test.ts'))]),
 ];
 
 const image: Step = {

@@ -9,16 +9,18 @@ import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
 import { Installation } from './installation/installation.ts';
 import { helmInstaller, kustomizeInstaller } from './installation/installers.ts';
 import { OperatorExecutable, operatorImage } from './installation/operator-image.ts';
-import { buildReleased, hasReleasedCommit, lastRelease, releases } from './installation/released-operator.ts';
+import { buildReleased, hasReleasedCommit, releases } from './installation/released-operator.ts';
 import { arcKind, etcdKind } from './installation/store-kinds.ts';
 import { upgradeAndRollBack } from './installation/upgrade-and-rollback.ts';
 
 if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone lacks the history');
 
 const kinds = { '0.4.0': etcdKind, '0.3.0': etcdKind, '0.2.0': etcdKind, '0.1.0': arcKind };
-/** The long lane sets `SCENARIOS=all`. */
-const tested = process.env['SCENARIOS'] === 'all' ? releases : [lastRelease];
-const cases = tested.flatMap((release) => ['Helm', 'kustomize'].map((tool) => ({ ...release, tool })));
+/** The oldest releases have one tool each, unless `SCENARIOS=all` is set as in the long lane. */
+const onlyInFullRun = process.env['SCENARIOS'] === 'all' ? [] : ['0.2.0 kustomize', '0.1.0 Helm'];
+const cases = releases
+  .flatMap((release) => ['Helm', 'kustomize'].map((tool) => ({ ...release, tool })))
+  .filter(({ version, tool }) => !onlyInFullRun.includes(`${version} ${tool}`));
 
 (hasReleasedCommit ? test : test.skip).each(cases)(
   '$tool: the guides upgrade from $version and roll back to it, with guards on and a removal in flight',
