@@ -19,9 +19,11 @@ func (p *Peers) boot(ctx context.Context) {
 	if p.options.KeepsOut && !p.core.WasEmpty() {
 		return
 	}
+	mayBeFounder := false
 	for {
-		// A leader's last message to a removed member can reach the empty node that took its address.
-		isStranger := p.core.WasEmpty() && !p.core.Lists(p.options.NodeID)
+		// A leader's last message to a removed member can reach the empty node that took its address. A founder
+		// that was removed since the last check is unlisted too, but must stay out.
+		isStranger := p.core.WasEmpty() && !mayBeFounder && !p.core.Lists(p.options.NodeID)
 		if _, leader := p.core.Leader(); leader != "" && !isStranger {
 			return
 		}
@@ -29,6 +31,7 @@ func (p *Peers) boot(ctx context.Context) {
 			return
 		}
 		p.notifySeeds(ctx)
+		mayBeFounder = p.options.BootstrapExpect > 0
 		select {
 		case <-ctx.Done():
 			return
