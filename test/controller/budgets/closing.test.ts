@@ -92,3 +92,12 @@ test('a reconcile waits for the write of an event, and reports its failure', asy
   await world.reconcile();
   expect(conditionOf(world)?.message).toContain('not today');
 });
+
+test('a reconcile leaves the budget alone if the RaftCluster is suspended while it reads the credentials', async () => {
+  const world = await guarded();
+  world.delete('pods', 'arc-4');
+  const reconciled = world.reconcile();
+  edit(world, { ...guard, suspend: true });
+  await Promise.allSettled([reconciled]);
+  expect(budgetOf(world)).toEqual(open);
+});
