@@ -29,6 +29,8 @@ export const twinCluster = scenario(
   async (scene) => {
     const { store, raft, operator } = await scene.healthy(3, {}, { etcd: { startup: 'fixedList' } });
     await electUntil(store, 5);
+    // A leader that stops hands over, which would raise the survivor's term beyond the twin's.
+    await store.leadBy('arc-0');
     const user = await EtcdUser.withData(scene, store);
     await user.stopWriting();
     const { term, index } = await positionOf(store, 'arc-0');
