@@ -36,7 +36,8 @@ function volumesOf(storageClassName: string, count: number) {
       accessModes: ['ReadWriteOnce'],
       capacity: { storage: '1Gi' },
       persistentVolumeReclaimPolicy: 'Retain',
-      local: { path: '/mnt/disks/etcd' },
+      // The test bed has one file system for all nodes.
+      local: { path: `/mnt/disks/${name}` },
       nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } },
     };
     return { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec };
