@@ -116,7 +116,7 @@ export const deletionsBesideStrayPod = scenario(
     await store.scaleTo(1);
     await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost' });
     await runAsUser(scene, `kubectl patch statefulset arc --type=json -p '${JSON.stringify(patch)}'`);
-    await raft.becomes('a leader of one voter', ({ leader, members = [] }) => !!leader && members.length === 1);
+    await raft.conditionIs('QuorumHealthy', { reason: 'ViewsDisagree', message: /former voters: arc-1, arc-2/ });
     await scene.pollsLater(1);
     expect(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
 
