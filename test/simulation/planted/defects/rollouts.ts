@@ -237,7 +237,7 @@ const vetoDefects = [
     find: 'logHeldElsewhere(step, erased)',
     replace: 'false',
   }),
-  defect('advises a futile bypass', 'Kubernetes would wait too', '59e', {
+  defect('advises a futile bypass', 'Kubernetes would wait too', '58f', {
     file: 'src/membership/diagnose/guard/rollout.ts',
     find: 'wouldContinue(set, rolling)',
     replace: 'set',

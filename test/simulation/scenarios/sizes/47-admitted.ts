@@ -55,6 +55,7 @@ export const plannedNeverStarts = scenario(
     await stage.until('the learner to be removed', () => stage.world.store.committed.length === 2, startTimeout);
     await stage.until('pod arc-2 to be deleted', () => stage.pods.find('arc-2') === undefined, longest);
     await stage.condition('Stalled', { reason: 'ScalingBlocked', message: /kubectl delete pvc data-arc-2/ }, longest);
+    stage.expect(stage.world.store.committed.length === 2, 'a learner was added although its old PVC exists');
     stage.pods.release('arc-2');
     stage.world.kubernetes.volumes.discard(cluster.namespace, 'arc-2');
     await sized(stage);
