@@ -40,7 +40,10 @@ export async function natsDamaged(scene: Scene): Promise<void> {
   await site.expectRefused('arc-0', /may not get back.*RECEIPTS.*AUDIT/s);
   await site.damage('arc-2', true);
   await site.expectRefused('arc-2', /cannot list its consumers.*--accept-data-loss/s);
-  await site.replace('arc-2', `${await site.advisedFor('arc-2')} --accept-data-loss`);
+  // A wrong mount or `store_dir` gives the same error, so only the full report offers the replacement.
+  const status = 'kubectl raft status arc';
+  expect(await site.admin.until(status, 1, /is not a directory.*add -o wide/s)).not.toContain('raft replace');
+  await site.replace('arc-2', `${await site.admin.advisedOn(`${status} -o wide`, 'arc-2')} --accept-data-loss`);
   await expectRefilled(site, 'arc-2');
 }
 
