@@ -63,6 +63,7 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
         titles: [
           '^replace on etcd: a damaged ',
           '^replace on etcd: Bitnami, chart 8 of Milvus ',
+          '^replace on etcd: Bitnami, chart 9, a deleted PVC ',
           '^replace on etcd: begun by the last release, and killed after "Removed ',
           '^replace on nats: the leader ',
           '^replace on openbao: the active ',

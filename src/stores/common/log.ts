@@ -6,6 +6,7 @@ export type LogCause =
   | 'DiskFull'
   | 'VolumeUnwritable'
   | 'StartScriptFails'
+  | 'MemberStillListed'
   | 'MemberRemoved'
   | 'VolumeDamaged'
   | 'VolumeEmpty'

@@ -1,6 +1,14 @@
 import { flagRules, jsonWords, rulesFor } from '../common/log.ts';
 import type { LogFormat } from '../common/log.ts';
 
+/** etcdctl's error for `member add`. Which one depends on whether the others could afford a second voter that is down. */
+const refusedAddition = {
+  cause: 'MemberStillListed',
+  pattern: /^(Error: etcdserver: (?:unhealthy cluster|Peer URLs already exists))$/d,
+  // Any entry but etcdctl's own shows that the script went on to start the server.
+  until: /^(?:info|warn|error|fatal|panic):? (?!retrying of unary invoker failed)/,
+} as const;
+
 /** etcd 3.5 to 3.7, with the default JSON log. */
 export const etcdLog: LogFormat = {
   wordsOf: jsonWords('error', 'environment-variable', 'initial-advertise-peer-urls', 'remote-peer-urls'),
@@ -51,6 +59,9 @@ export const etcdLog: LogFormat = {
       /^panic (tocommit\(\d{1,20}\) is out of range \[lastIndex\(0\)\])/d,
     ),
     ...rulesFor('VolumeDamaged', 'fatal', /^panic (tocommit\(\d{1,20}\) is out of range \[lastIndex\(\d{1,20}\)\])/d),
+    // Some start scripts exit, and others keep trying.
+    { ...refusedAddition, kind: 'fatal' },
+    { ...refusedAddition, kind: 'repeated' },
     ...rulesFor(
       'OtherCluster',
       'repeated',

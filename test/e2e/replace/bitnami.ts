@@ -30,14 +30,14 @@ const cases: Readonly<Record<string, Case>> = {
     chart: 9,
     isUpgraded: true,
     fail: async (release) => release.deletePvc('arc-1'),
-    repair: async (user) => user.replaces('arc-1'),
+    repair: async (user) => user.replaces('arc-1', 'beside its old one'),
   },
   'chart 7, a deleted PVC, with a RaftCluster': {
     chart: 7,
     isUpgraded: true,
     operator: 'observing',
     fail: async (release) => release.deletePvc('arc-0'),
-    repair: async (user) => user.replaces('arc-0', 'may have lost its volume'),
+    repair: async (user) => user.replaces('arc-0', 'beside its old one'),
   },
   'chart 8 of Milvus as installed, a corrupt database, with every guard': {
     chart: 8,

@@ -60,5 +60,7 @@ export function causeOf(recording: Recording): LoggedCause | undefined {
     ip: `10.0.0.1${ordinal}`,
     runsSince: 0,
   }));
-  return format && loggedCauses(pod, recording, format, { namespace: 'demo', hasLeader: false, pods })[0];
+  return (
+    format && loggedCauses(pod, recording, format, { namespace: 'demo', hasLeader: false, pods, listed: [pod] })[0]
+  );
 }

@@ -45,6 +45,23 @@ export const replayed = {
     end,
     exitCode: 1,
   },
+  MemberStillListed: {
+    type: 'Etcd',
+    server: 'etcd-3.7',
+    name: 'bitnami-deleted-pvc',
+    pod: 'etcd-1',
+    log: logOf('Error: etcdserver: unhealthy cluster'),
+    end,
+    exitCode: 1,
+  },
+  'MemberStillListed in a script that waits': {
+    type: 'Etcd',
+    server: 'etcd-3.7',
+    name: 'member-added-twice',
+    pod: 'etcd-1',
+    log: logOf('Error: etcdserver: Peer URLs already exists'),
+    end,
+  },
   VolumeUnwritable: {
     type: 'Vault',
     server: 'vault-2.0.1',

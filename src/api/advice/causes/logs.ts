@@ -18,6 +18,10 @@ export const logCauses = {
     meaning: 'The start script of the image has no valid member ID.',
     remedy: 'Keep the volume, and write the member’s ID to the script’s file.',
   },
+  MemberStillListed: {
+    meaning: 'The start script tries to add a member, as on an empty volume, but the pod’s old member is still listed.',
+    remedy: 'Check that the right volume is mounted. If it is lost, replace the member (docs/runbooks/lost-disk.md).',
+  },
   MemberRemoved: {
     meaning: 'The member of this pod was removed, so the pod cannot run on its data.',
     remedy: 'Replace the member (docs/guides/replace-member.md).',

@@ -25,7 +25,12 @@ export interface Explained extends LoggedCause {
 }
 
 /** A new member on an empty volume is the repair. */
-const needsReplacement: ReadonlySet<LogCause> = new Set(['MemberRemoved', 'VolumeDamaged', 'VolumeEmpty']);
+const needsReplacement: ReadonlySet<LogCause> = new Set([
+  'MemberRemoved',
+  'MemberStillListed',
+  'VolumeDamaged',
+  'VolumeEmpty',
+]);
 /** The pod's data is not the problem, or a replacement would change the members of another store. */
 const rulesOutReplacement: ReadonlySet<LogCause> = new Set([
   'BadSetting',
@@ -76,8 +81,10 @@ function revised(
   { members, store }: DraftReport,
 ): readonly ReportFinding[] {
   const { allowsReplacement } = dataPolicyOf(drivers[store]);
+  // A start script can keep its container running without a server.
+  const isServerDown = run.exit !== undefined || cause === 'MemberStillListed';
   if (allowsReplacement && needsReplacement.has(cause))
-    return [run.exit ? withCertainReplacement(finding, pod, cause) : finding];
+    return [isServerDown ? withCertainReplacement(finding, pod, cause) : finding];
   if (!needsReplacement.has(cause) && !rulesOutReplacement.has(cause)) return [finding];
   const names = new Set([pod, ...members.flatMap((member) => (member.pod === pod ? [member.name, member.id] : []))]);
   const isAboutPod = finding.subjects.length > 0 && finding.subjects.every((each) => names.has(each));

@@ -24,6 +24,8 @@ export interface Surroundings {
   readonly hasLeader: boolean;
   /** The desired pods of the store. */
   readonly pods: readonly LoggedPeer[];
+  /** The pods that have a member in the store's configuration. None is known without a leader. */
+  readonly listed: readonly string[];
 }
 
 export interface LoggedPeer {
@@ -52,6 +54,8 @@ export function loggedCauses(pod: string, run: Run, format: LogFormat, around: S
   return matches.flatMap(({ cause, quotation, peer, time, named, isElsewhere }): LoggedCause | [] => {
     if (isElsewhere) return named && mayBeCopy ? { cause: 'OtherNamespace', quotation } : [];
     if (cause === 'OtherNamespace') return [];
+    // A new pod is refused with the same error while another voter is down.
+    if (cause === 'MemberStillListed' && !around.listed.includes(pod)) return [];
     if (cause !== 'PeerUnreachable' && cause !== 'PeerUnresolved') return { cause, quotation };
     // A peer that is down or gone cannot be reached, whatever the network does.
     const peers = around.pods.filter((each) => each.name !== pod && (peer === undefined || each === named));

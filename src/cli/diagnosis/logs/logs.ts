@@ -37,7 +37,8 @@ export async function checkLogs(diagnosis: DraftReport, subject: Subject): Promi
   const [crashed, running] = [failing.filter(({ run }) => run?.exit), failing.filter(({ run }) => !run?.exit)];
   const leader = pods.find(({ name }) => members.some(({ pod, role }) => pod === name && role === 'leader'));
   const hasLeader = leader !== undefined || findings.some(({ cause }) => cause === 'LeaderUnmanaged');
-  const around = { namespace, hasLeader, pods };
+  const listed = hasLeader ? members.flatMap(({ pod }) => pod ?? []) : [];
+  const around = { namespace, hasLeader, pods, listed };
   const read = async (some: readonly StoreContainer[]) =>
     Promise.all(some.flatMap(({ name, run }) => (run ? readLog(name, run, { diagnosis, subject, around }) : [])));
   const chosen = [...crashed, ...running].slice(0, maxPods);

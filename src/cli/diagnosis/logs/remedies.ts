@@ -36,6 +36,7 @@ export const remedies: Readonly<Record<LogCause, Remedy>> = {
     shows: () => 'that its start script has no valid member ID',
     steps: correct("Keep the volume, and write the member's ID to the script's file (member_id in Bitnami's image)"),
   },
+  MemberStillListed: { shows: () => 'that it cannot add a new member beside its old one', steps: leftToOthers },
   MemberRemoved: { shows: () => 'that its member was removed', steps: leftToOthers },
   VolumeDamaged: { shows: () => 'damaged or outdated data', steps: damageSteps },
   VolumeEmpty: { shows: () => 'an empty data directory', steps: leftToOthers },

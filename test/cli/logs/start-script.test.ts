@@ -1,0 +1,60 @@
+/** A start script whose `etcdctl member add` is refused, as in Bitnami's charts after a volume is lost. */
+import { describe, expect, test } from '@jest/globals';
+
+import type { Recording } from '../../stores/logs/recordings.ts';
+import { replayed } from '../../stores/logs/replayed.ts';
+import type { BrokenStore } from '../fakes/broken-store.ts';
+import { iso, printed, storeWith } from './printed.ts';
+
+const exits = replayed.MemberStillListed;
+const waits = replayed['MemberStillListed in a script that waits'];
+
+function followedBy(recording: Recording, entry: object): Recording {
+  return { ...recording, log: `${recording.log}${iso(recording.end)} ${JSON.stringify(entry)}\n` };
+}
+
+function storeWithWaitingScript(): BrokenStore {
+  const store = storeWith(waits);
+  const startup = { kind: 'addsItself', source: 'bitnami', waitsForPeers: true } as const;
+  store.world.set('etcd', { replicas: 3, revision: 'old', claims: ['data'], startup });
+  store.world.pod('etcd-2', { revision: 'old', ready: false, startedAt: 0 });
+  store.fail('etcd-2', 'unreachable', 'connection refused');
+  return store;
+}
+
+describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
+  test.each([
+    ['exits', exits, () => storeWith(exits)],
+    ['waits', waits, storeWithWaitingScript],
+    [
+      'is about to be refused again',
+      followedBy(waits, { level: 'warn', msg: 'retrying of unary invoker failed' }),
+      storeWithWaitingScript,
+    ],
+  ])('a script that %s leads to the replacement', async (_, recording, store) => {
+    const { screen, nextStep } = await printed(store(), kind, recording);
+    expect(screen).toMatch(/beside its old one: Error: etcdserver: .*kubectl raft replace .*--pod=etcd-2/);
+    expect(nextStep).toMatchObject({ cause: 'MemberStillListed', steps: [{ kind: 'ReplaceMember' }] });
+  });
+
+  test('the refusal does not explain a server that started after it', async () => {
+    const recording = followedBy(exits, { level: 'fatal', msg: 'cannot access data directory' });
+    const { screen } = await printed(storeWith(recording), kind, recording);
+    expect(screen).toMatch(/The cause is unknown.*cannot access data directory/);
+    expect(screen).not.toContain('raft replace');
+  });
+
+  test('a pod without a member has the error quoted, and is not said to have an old one', async () => {
+    const store = storeWith(exits);
+    store.world.configuration = store.world.configuration.filter(({ name }) => name !== 'etcd-2');
+    const { all } = await printed(store, kind, exits);
+    expect(all).toContain('unhealthy cluster');
+    expect(all).not.toContain('MemberStillListed');
+  });
+
+  test('without quorum, nothing is replaced', async () => {
+    const { all } = await printed(storeWith(exits, 2), kind, exits);
+    expect(all).toContain('unhealthy cluster');
+    expect(all).not.toMatch(/MemberStillListed|raft replace/);
+  });
+});
