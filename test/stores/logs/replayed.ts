@@ -54,6 +54,7 @@ export const replayed = {
     end,
     exitCode: 1,
   },
+  // No scenario provokes this line. etcdctl 3.5 to 3.7 print it for `member add` with the peer URL of a listed member.
   'MemberStillListed in a script that waits': {
     type: 'Etcd',
     server: 'etcd-3.7',
