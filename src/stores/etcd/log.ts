@@ -5,8 +5,8 @@ import type { LogFormat } from '../common/log.ts';
 const refusedAddition = {
   cause: 'MemberStillListed',
   pattern: /^(Error: etcdserver: (?:unhealthy cluster|Peer URLs already exists))$/d,
-  // Any entry but etcdctl's own shows that the script went on to start the server.
-  until: /^(?:info|warn|error|fatal|panic):? (?!retrying of unary invoker failed)/,
+  // Any entry but etcdctl's own shows that the script went on to start the server. Tabs are the console format.
+  until: /^(?:\S+\t)?(?:info|warn|error|fatal|panic):?[ \t](?!retrying of unary invoker failed)/,
 } as const;
 
 /** etcd 3.5 to 3.7, with the default JSON log. */

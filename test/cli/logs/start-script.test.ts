@@ -1,4 +1,4 @@
-/** A start script whose `etcdctl member add` is refused, as in Bitnami's charts after a volume is lost. */
+/** A start script that cannot add its member, as in Bitnami's charts after a volume is lost. */
 import { describe, expect, test } from '@jest/globals';
 
 import type { Recording } from '../../stores/logs/recordings.ts';
@@ -9,8 +9,8 @@ import { iso, printed, storeWith } from './printed.ts';
 const exits = replayed.MemberStillListed;
 const waits = replayed['MemberStillListed in a script that waits'];
 
-function followedBy(recording: Recording, entry: object): Recording {
-  return { ...recording, log: `${recording.log}${iso(recording.end)} ${JSON.stringify(entry)}\n` };
+function followedBy(recording: Recording, line: string): Recording {
+  return { ...recording, log: `${recording.log}${iso(recording.end)} ${line}\n` };
 }
 
 function storeWithWaitingScript(): BrokenStore {
@@ -28,7 +28,7 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
     ['waits', waits, storeWithWaitingScript],
     [
       'is about to be refused again',
-      followedBy(waits, { level: 'warn', msg: 'retrying of unary invoker failed' }),
+      followedBy(waits, '{"level":"warn","msg":"retrying of unary invoker failed"}'),
       storeWithWaitingScript,
     ],
   ])('a script that %s leads to the replacement', async (_, recording, store) => {
@@ -37,8 +37,11 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
     expect(nextStep).toMatchObject({ cause: 'MemberStillListed', steps: [{ kind: 'ReplaceMember' }] });
   });
 
-  test('the refusal does not explain a server that started after it', async () => {
-    const recording = followedBy(exits, { level: 'fatal', msg: 'cannot access data directory' });
+  test.each([
+    ['json', '{"level":"fatal","msg":"cannot access data directory"}'],
+    ['console', `${iso(exits.end)}\tfatal\tetcdmain/etcd.go:201\tcannot access data directory`],
+  ])('the refusal does not explain a server that started after it, with --log-format=%s', async (_, line) => {
+    const recording = followedBy(exits, line);
     const { screen } = await printed(storeWith(recording), kind, recording);
     expect(screen).toMatch(/The cause is unknown.*cannot access data directory/);
     expect(screen).not.toContain('raft replace');
@@ -50,6 +53,15 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
     const { all } = await printed(store, kind, exits);
     expect(all).toContain('unhealthy cluster');
     expect(all).not.toContain('MemberStillListed');
+  });
+
+  test("a script's own error is quoted with its command, and the full report offers the replacement", async () => {
+    const line = 'The disk is empty, but a member has run here. Take it out: etcdctl member remove 8e9e05c52164694d';
+    const recording = followedBy({ ...exits, log: '' }, line);
+    const { screen, all } = await printed(storeWith(recording), kind, recording);
+    expect(screen).toContain(line);
+    expect(screen).toContain('-o wide');
+    expect(all).toMatch(/kubectl raft replace .*--pod=etcd-2/);
   });
 
   test('without quorum, nothing is replaced', async () => {
