@@ -32,6 +32,8 @@ export const etcdLog: LogFormat = {
       /^(?:fatal|panic) ([A-Za-z ]{1,63}: )(?:.*: )?([a-z]{1,16} \/[\w./-]{0,40})\S*(: no space left on device)$/d,
       // It cannot repair the torn write that the full disk caused.
       /^fatal (failed to read WAL, cannot be repaired: no space left on device)$/d,
+      // The repair starts with a copy of the file. The fatal line that follows names only the torn write.
+      /^warn (failed to copy: write )\S*(\.wal\.broken: (?:copy_file_range: )?no space left on device)$/d,
     ),
     ...rulesFor(
       'MemberRemoved',

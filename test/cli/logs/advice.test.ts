@@ -27,6 +27,16 @@ describe.each(['StatefulSet', 'RaftCluster', 'RaftCluster of an older operator']
     });
   });
 
+  test('a torn write is put down to a full disk only if the repair had no space', async () => {
+    const full = replayed['DiskFull while it repairs a torn write'];
+    const output = await printed(storeWith(full), kind, full);
+    expect(output.screen).toMatch(/shows a full disk: .*no space left on device.*Enlarge the volume/);
+    expect(output.all).not.toMatch(/raft replace|member remove/);
+
+    const broken = { ...full, log: full.log.replace('no space left on device', 'input/output error') };
+    expect((await printed(storeWith(broken), kind, broken)).nextStep?.cause).toBe('CauseUnknown');
+  });
+
   test('a start script that fails is not taken for lost data', async () => {
     const output = await printed(storeWith(replayed.StartScriptFails), kind, replayed.StartScriptFails);
     expect(output.nextStep?.cause).toBe('StartScriptFails');

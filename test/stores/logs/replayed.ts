@@ -17,6 +17,21 @@ export const replayed = {
     end,
     exitCode: 1,
   },
+  'DiskFull while it repairs a torn write': {
+    type: 'Etcd',
+    server: 'etcd-3.7',
+    name: 'full-disk',
+    pod: 'etcd-1',
+    log:
+      logOf(
+        '{"level":"warn","msg":"failed to copy","error":"write /var/lib/etcd/data/member/wal/0000000000000000-0000000000000000.wal.broken: copy_file_range: no space left on device"}',
+      ) +
+      logOf(
+        String.raw`{"level":"fatal","msg":"failed to repair WAL","error":"unexpected EOF: [wal] max entry size limit exceeded when reading \"0000000000000000-0000000000000000.wal\", recBytes: 200044, fileSize(4096) - offset(512) - padBytes(4) = entryLimit(3580)"}`,
+      ),
+    end,
+    exitCode: 1,
+  },
   'DiskFull in a stream': {
     type: 'Nats',
     server: 'nats-2.11',
