@@ -67,7 +67,7 @@ async function runAll(): Promise<void> {
   bed.addImages({ ...images, ...brokenImages(images, bed.run) });
   const alerts = new Alerts(operator.process, programs.promtool, bed.run, product);
   // A cell has half the pods of a seed, and a shorter life.
-  const gate = new StartGate(bed.kube, { prompt: 3, most: 8 });
+  const gate = new StartGate(bed.kube, { prompt: 3, most: 40 });
   const queue = selected.toSorted((a, b) => waitOf(b) - waitOf(a)).values();
   let passed = 0;
   const workers = selected.slice(0, Number(options.jobs)).map(async () => {
