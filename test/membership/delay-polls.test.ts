@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 
 import { cluster } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
+import { loseVolume, onDisks } from './lost-disk.ts';
 import { verifiedBy } from './proof.ts';
 
 /** The seconds from now at which the store is polled. The last poll begins the removal. */
@@ -44,5 +45,27 @@ describe('during a removal delay, the store is polled', () => {
 
   test('once for the shortest delay and the 15 s of silence that follow a late first poll', () => {
     expect(pollsUntilRemoval(queued(scaledDown('10s')))).toEqual([0, 15]);
+  });
+});
+
+describe('with the shortest delay, the member of a lost disk is removed', () => {
+  const steady = () =>
+    verifiedBy('quorumRead', onDisks)
+      .spec({ store: { type: 'Etcd' }, removal: { lostDisks: 'Remove', delay: '10s' } })
+      .lastHeartbeat('arc-4', 'long ago')
+      .polledFor(20_000);
+
+  test('after that delay under one leader', () => {
+    expect(pollsUntilRemoval(loseVolume(steady())).at(-1)).toBe(10);
+  });
+
+  test('15 s after an election that the same poll finds', () => {
+    expect(pollsUntilRemoval(loseVolume(steady().leader('arc-1'))).at(-1)).toBe(15);
+  });
+
+  test('15 s after an election shortly before the loss', () => {
+    const world = steady().leader('arc-1');
+    world.reconcile();
+    expect(pollsUntilRemoval(loseVolume(world.after(2000))).at(-1)).toBe(13);
   });
 });

@@ -16,7 +16,11 @@ export function onDisks(before: Partial<PodDisk> = {}): Cluster {
 
 /** `onDisks`, after `arc-4` lost its volume and its pod was recreated with an empty one. */
 export function afterLoss(before: Partial<PodDisk> = {}): Cluster {
-  const world = onDisks(before).pod('arc-4', { uid: 'new' }).hangs('arc-4');
+  return loseVolume(onDisks(before));
+}
+
+export function loseVolume(world: Cluster): Cluster {
+  world.pod('arc-4', { uid: 'new' }).hangs('arc-4');
   world.disks.pods.set('arc-4', { volumes: [volumeOf('pv-new')] });
   world.disks.gone.add('pv-arc-4-uid');
   return world;

@@ -66,9 +66,14 @@ export function delayElapsed(target: Target, context: RemovalContext): Refusal |
 }
 
 /** A member may have been absent before its timer began, and a break in that time needs fresh silence too. */
-function watchedSince({ absenceKey }: Target, { memory: { absenceTimers, awake } }: RemovalContext): number {
+function watchedSince(
+  { absenceKey, formerDisk }: Target,
+  { memory: { absenceTimers, awake } }: RemovalContext,
+): number {
   const absence = absenceTimers.get(absenceKey);
   if (!awake) return -Infinity;
+  // Lost disks are removed only on etcd, whose term shows every election between two polls.
+  if (formerDisk) return awake.leadership.since;
   return absence?.mayBeOlder ? Math.max(awake.since, absence.since) : awake.since;
 }
 

@@ -26,6 +26,11 @@ export interface LeaderReport {
   readonly unchangedSince: number;
 }
 
+/** Changes with every election, on a store that reports its term. */
+export function leadershipOf({ podUid, view }: PodView): string {
+  return `${podUid}/${view.memberId}/${view.term}`;
+}
+
 export function reportOn(
   id: string,
   leader: PodView,
@@ -33,7 +38,7 @@ export function reportOn(
   last: LeaderReport | undefined,
 ): LeaderReport {
   const { podUid, view, queriedAt, respondedAt } = leader;
-  const leadership = `${podUid}/${view.memberId}/${view.term}`;
+  const leadership = leadershipOf(leader);
   const record = view.records.get(id);
   const previous = last?.leadership === leadership ? last : undefined;
   const isUnchanged = previous !== undefined && (record === undefined || stampOf(record) === stampOf(previous.record));

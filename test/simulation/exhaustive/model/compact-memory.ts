@@ -82,7 +82,7 @@ export function expandMemory(
     ...newMemory(clusterUid, 0, 0),
     absenceTimers: expandTimers(absenceTimers),
     silenceTimers: new Map(silenceTimers),
-    awake: { since: 0 },
+    awake: { since: 0, leadership: { id: '', since: 0 } },
     failures: new Map(failed),
     attempt: removal === undefined ? undefined : expandFlight(podName('arc', removal), compact),
   };
