@@ -17,6 +17,7 @@ export const replayed = {
     end,
     exitCode: 1,
   },
+  // etcd 3.5 to 3.7 log this when they start with a truncated WAL on a full tmpfs. The matrix provokes it only by chance.
   'DiskFull while it repairs a torn write': {
     type: 'Etcd',
     server: 'etcd-3.7',
