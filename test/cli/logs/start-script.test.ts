@@ -1,17 +1,13 @@
 /** A start script that cannot add its member, as in Bitnami's charts after a volume is lost. */
 import { describe, expect, test } from '@jest/globals';
 
-import type { Recording } from '../../stores/logs/recordings.ts';
+import { followedBy } from '../../stores/logs/recordings.ts';
 import { replayed } from '../../stores/logs/replayed.ts';
 import type { BrokenStore } from '../fakes/broken-store.ts';
 import { iso, printed, storeWith } from './printed.ts';
 
 const exits = replayed.MemberStillListed;
 const waits = replayed['MemberStillListed in a script that waits'];
-
-function followedBy(recording: Recording, line: string): Recording {
-  return { ...recording, log: `${recording.log}${iso(recording.end)} ${line}\n` };
-}
 
 function storeWithWaitingScript(): BrokenStore {
   const store = storeWith(waits);

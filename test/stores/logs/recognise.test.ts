@@ -9,7 +9,7 @@ import { etcdLog } from '../../../src/stores/etcd/log.ts';
 import { natsLog } from '../../../src/stores/nats/log.ts';
 import { expectedCause } from './expected.ts';
 import { SECRET } from './recorder/server.ts';
-import { causeOf, readRecordings, recorded } from './recordings.ts';
+import { causeOf, followedBy, readRecordings, recorded } from './recordings.ts';
 import type { Recording } from './recordings.ts';
 import { replayed } from './replayed.ts';
 
@@ -48,10 +48,6 @@ test.each(['Etcd', 'Nats', 'Vault', 'Weaviate'] as const)(
 test.each(Object.entries(replayed))('%s is recognised in a line that the recordings lack', (key, recording) => {
   expect(causeOf(recording)?.cause).toBe(key.split(' ')[0]);
 });
-
-function followedBy(recording: Recording, line: string): Recording {
-  return { ...recording, log: `${recording.log}${new Date(recording.end).toISOString()} ${line}\n` };
-}
 
 describe('a line that no longer holds shows no cause', () => {
   const later = (recording: Recording) => ({ ...recording, end: recording.end + 60_000 });

@@ -64,3 +64,7 @@ export function causeOf(recording: Recording): LoggedCause | undefined {
     format && loggedCauses(pod, recording, format, { namespace: 'demo', hasLeader: false, pods, listed: [pod] })[0]
   );
 }
+
+export function followedBy(recording: Recording, line: string): Recording {
+  return { ...recording, log: `${recording.log}${new Date(recording.end).toISOString()} ${line}\n` };
+}
