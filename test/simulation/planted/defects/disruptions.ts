@@ -27,7 +27,7 @@ const budgetDefects = [
     find: ' + guarded.guard.spareVoters',
     replace: '',
   }),
-  defect('ignores joining pods', 'a new voter raises the quorum before the operator sees it', '51f', {
+  defect('ignores joining pods', 'a new voter raises the quorum before the operator sees it', '51e', {
     file: desired,
     find: ' + joiningPods(cluster).length + more',
     replace: ' + more',

@@ -75,7 +75,7 @@ export const recordDefects: readonly Defect[] = [
         replace: 'return 0 * Number(removalProgress.kind.length);',
       },
     ],
-    likely: '20g',
+    likely: '20c',
   },
   {
     name: 'record of another process ignored',

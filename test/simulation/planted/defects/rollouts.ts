@@ -52,10 +52,18 @@ const holdDefects = [
   }),
   defect(
     'rollout does not wait for the previous pod',
+    'a template that has failed must be reported',
+    '57h',
+    withoutCheck('othersAreBack'),
+    withoutCheck('templateWorks'),
+  ),
+  defect(
+    'neither rollout nor budget waits for the previous pod',
     'a Ready pod may not be live',
     '52b',
     withoutCheck('othersAreBack'),
     withoutCheck('templateWorks'),
+    { file: desired, find: 'const failed = failedStarts(cluster);', replace: 'const failed = [];' },
   ),
   defect('evicts the leader without a transfer', 'that stops writes for an election', '52a', {
     file: nextStep,
