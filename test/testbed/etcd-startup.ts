@@ -40,11 +40,15 @@ export function scriptDeclaration({ startup = 'sample', addsItself = true }: Etc
   return startup === 'sample' && addsItself ? [{ name, value: 'joins' }] : [];
 }
 
-/** Adds a member only for the pods after the first `INITIAL_SIZE`, which always bootstrap. */
+/**
+ * Adds a member only for the pods after the first `INITIAL_SIZE`, which always bootstrap. The response is saved, because
+ * etcd's first start can fail after it has created its data directory.
+ */
 export const FOUNDERS_BOOTSTRAP = `
-if [ ! -d ${ETCD_VOLUME}/data/member ] && [ "$POD_INDEX" -ge "$INITIAL_SIZE" ]; then
-  until added=$(etcdctl member add "$POD_NAME" --peer-urls="$PEER_URL"); do sleep 1; done
-  export $(echo "$added" | tr -d '"' | grep ^ETCD_INITIAL_CLUSTER)
+if [ "$POD_INDEX" -ge "$INITIAL_SIZE" ]; then
+  added=${ETCD_VOLUME}/added
+  until [ -s "$added" ] || etcdctl member add "$POD_NAME" --peer-urls="$PEER_URL" > "$added"; do sleep 1; done
+  export $(tr -d '"' < "$added" | grep ^ETCD_INITIAL_CLUSTER)
 fi
 exec etcd "$@"
 `;
