@@ -20,7 +20,7 @@ const etcd = await buildEtcd('3.7', log);
 const executable = await OperatorExecutable.build();
 process.on('exit', () => executable.remove());
 const bed = await screen.step('a control plane is running', async () =>
-  startBed({ log, images: { [operatorImage]: executable.path, [etcdImage('3.7')]: etcd } }),
+  startBed({ kubernetes: 'any', log, images: { [operatorImage]: executable.path, [etcdImage('3.7')]: etcd } }),
 );
 const operator = new Installation(bed, 'raftcluster-system');
 await bed.namespace(namespace);
@@ -28,7 +28,7 @@ await bed.namespace(namespace);
 await bed.kube.apply(etcdCluster({ namespace, name: 'etcd', replicas: 5, initialSize: 3 }));
 const plugin = await screen.step('the plugin is built', async () => installPlugin(bed.run.folder('plugin')));
 await screen.step('the operator is installed', async () => {
-  await admitOperatorPods(bed);
+  admitOperatorPods(bed);
   await operator.kubectl('apply', '--server-side', '-k', 'config/default');
   await operator.identify();
   await raftClustersServed(bed);

@@ -54,7 +54,7 @@ try {
   await fromSource(reader);
   await kubectl('rollout', 'status', '-n', ETCD, 'statefulset/etcd', '--timeout=120s');
   await newcomer.follow('README.md', 'Find dead voters');
-  await admitOperatorPods(bed);
+  admitOperatorPods(bed);
   await byKubectl(reader);
   await byHelm(reader);
   await readmeAndQuickstart(newcomer);

@@ -52,7 +52,7 @@ try {
 }
 
 async function installOperator(): Promise<void> {
-  await admitOperatorPods(bed);
+  admitOperatorPods(bed);
   await Promise.all([operator.kubectl('apply', '--server-side', '-k', 'config/default'), operator.identify()]);
   await raftClustersServed(bed);
   await operator.rolledOut();

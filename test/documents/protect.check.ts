@@ -40,7 +40,8 @@ const images = {
 const bed = await startBed({ log: () => undefined, images });
 const operator = new Installation(bed, 'raftcluster-system');
 try {
-  await Promise.all([installPlugin(bed.run.folder('plugin')), admitOperatorPods(bed), installNats()]);
+  admitOperatorPods(bed);
+  await Promise.all([installPlugin(bed.run.folder('plugin')), installNats()]);
   const reader = new Reader(bed, file, NAMESPACE);
   const examples = new Examples(reader, 'test/documents/protect.check.ts');
   for (const [request] of unsafe) assert.equal(await refusalOf(`${request} --dry-run=server`), '');

@@ -42,7 +42,7 @@ const images = { [operatorImage]: executable.path, [etcdImage('3.7')]: await bui
 const bed = await startBed({ log: () => undefined, images });
 try {
   await installPlugin(bed.run.folder('plugin'));
-  await admitOperatorPods(bed);
+  admitOperatorPods(bed);
   await bed.namespace(NAMESPACE);
   bed.agent.ungraceful(NAMESPACE);
   await bed.kube.apply(etcdCluster({ namespace: NAMESPACE, name: 'etcd', replicas: 3 }));

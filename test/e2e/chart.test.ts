@@ -6,7 +6,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { valuesIn } from '../../scripts/generate-chart.ts';
 import { helpText } from '../../src/options.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
-import { buildControlPlane } from '../testbed/control-plane/build.ts';
+import { requestedVersion, selectControlPlane } from '../testbed/control-plane/select.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
 import { helmMajor } from './chart/helm-version.ts';
 import { runHelm, helm } from './chart/helm.ts';
@@ -24,7 +24,7 @@ let place: HelmSetup;
 let kubectl: string;
 
 beforeAll(async () => {
-  ({ kubectl } = await buildControlPlane(silent));
+  ({ kubectl } = (await selectControlPlane(requestedVersion, silent)).binaries);
   const file = await buildHelm(silent, helmMajor);
   run = new RunFolder();
   place = { file, home: run.folder('home') };

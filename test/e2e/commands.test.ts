@@ -14,7 +14,6 @@ import type { Bed } from '../testbed/bed.ts';
 import { buildEtcd } from '../testbed/build/etcd.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
 import { resultOf } from '../testbed/command-result.ts';
-import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
 import { raftClustersServed } from './harness/setup/served.ts';
 import { userEnvironment } from './plugin/shell.ts';
 import type { Variables } from './plugin/shell.ts';
@@ -27,7 +26,7 @@ let etcdctl: string;
 
 beforeAll(async () => {
   etcdctl = join(dirname(await buildEtcd('3.7', console.error)), 'etcdctl');
-  bed = await startBed(kubernetesVersion);
+  bed = await startBed();
   await bed.namespace(sampleNamespace);
   await bed.kubectl(['apply', '--server-side', '-k', join(root, 'crds')]);
   await raftClustersServed(bed);

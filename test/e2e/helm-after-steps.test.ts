@@ -12,7 +12,6 @@ import { startBed } from '../testbed/bed.ts';
 import type { Bed } from '../testbed/bed.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
 import { helmMajor } from './chart/helm-version.ts';
-import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
 import { raftClustersServed } from './harness/setup/served.ts';
 import { shell, userEnvironment } from './plugin/shell.ts';
 import type { Variables } from './plugin/shell.ts';
@@ -21,7 +20,7 @@ let bed: Bed;
 let env: Variables;
 
 beforeAll(async () => {
-  bed = await startBed(kubernetesVersion);
+  bed = await startBed();
   await bed.namespace(sampleNamespace);
   await bed.kubectl(['apply', '--server-side', '-k', join(import.meta.dirname, '../../crds')]);
   await raftClustersServed(bed);

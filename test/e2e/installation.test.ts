@@ -7,7 +7,6 @@ import { buildHelm } from '../testbed/build/helm.ts';
 import { helmMajor } from './chart/helm-version.ts';
 import type { HelmSetup } from './chart/helm.ts';
 import { olderChart } from './chart/older-chart.ts';
-import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
 import { byGitOps } from './installation/by-gitops.ts';
 import { inOneNamespace, releaseLifecycle } from './installation/by-helm.ts';
 import { OperatorExecutable, operatorImage } from './installation/operator-image.ts';
@@ -26,7 +25,6 @@ beforeAll(async () => {
   const file = await buildHelm(console.error, helmMajor);
   executable = await OperatorExecutable.build();
   bed = await startBed({
-    ...kubernetesVersion,
     images: { [operatorImage]: executable.path },
     controllers: ['resourcequota-controller'],
   });

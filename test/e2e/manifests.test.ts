@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { startBed } from '../testbed/bed.ts';
 import type { Bed } from '../testbed/bed.ts';
 import { established } from '../testbed/established.ts';
-import { expectKubernetesVersion, kubernetesVersion } from './harness/run/kubernetes-version.ts';
+import { expectKubernetesVersion } from './harness/run/kubernetes-version.ts';
 import { checkConfig, checkNamespacedPermissions } from './manifests/check-config.ts';
 import { checkPodSecurity } from './manifests/check-pod-security.ts';
 import { checkAccepted, checkName, checkRefused, checkUnknownFields } from './manifests/check-specs.ts';
@@ -18,7 +18,7 @@ const namespace = 'manifests';
 let bed: Bed;
 
 beforeAll(async () => {
-  bed = await startBed(kubernetesVersion);
+  bed = await startBed();
   await expectKubernetesVersion(bed);
   await bed.namespace(namespace);
   await bed.kubectl(['apply', '-k', fileURLToPath(new URL('../../crds', import.meta.url))]);

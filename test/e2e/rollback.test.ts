@@ -5,7 +5,6 @@ import { buildEtcd } from '../testbed/build/etcd.ts';
 import { buildHelm } from '../testbed/build/helm.ts';
 import { etcdImage } from '../testbed/etcd-cluster.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
-import { kubernetesVersion } from './harness/run/kubernetes-version.ts';
 import { Installation } from './installation/installation.ts';
 import { helmInstaller, kustomizeInstaller } from './installation/installers.ts';
 import { OperatorExecutable, operatorImage } from './installation/operator-image.ts';
@@ -38,7 +37,7 @@ const cases = releases
         'raftcluster-operator:previous': previous.path,
         [etcdImage('3.7')]: await buildEtcd('3.7', console.error),
       };
-      const bed = await startBed({ ...kubernetesVersion, images });
+      const bed = await startBed({ images });
       const helm = { file, home: bed.run.folder('helm-home'), kubeconfig: bed.adminKubeconfig };
       try {
         const operator = new Installation(bed, 'raftcluster-system');

@@ -15,13 +15,16 @@ import { shell } from '../e2e/plugin/shell.ts';
 import { startBed } from '../testbed/bed.ts';
 import { buildKrew } from '../testbed/build/krew.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
-import { buildControlPlane } from '../testbed/control-plane/build.ts';
+import { requestedVersion, selectControlPlane } from '../testbed/control-plane/select.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
 import { readmeCommand, serveRelease } from './published.ts';
 import { assertDescribes } from './sbom-contents.ts';
 
 const { version } = manifest;
-const tools = [await buildKrew(console.error), (await buildControlPlane(console.error)).kubectl];
+const tools = [
+  await buildKrew(console.error),
+  (await selectControlPlane(requestedVersion, console.error)).binaries.kubectl,
+];
 const run = new RunFolder();
 try {
   const bundle = readFileSync(join(await installPlugin(run.folder('bundle')), 'kubectl-raft'), 'latin1');

@@ -158,7 +158,7 @@ async function install(): Promise<void> {
   const executable = new OperatorExecutable(run.file(`root/${hostArchitecture()}/operator/operator.mjs`));
   const bed = await startBed({ log: () => undefined, images: { [image]: executable.path } });
   try {
-    await admitOperatorPods(bed);
+    admitOperatorPods(bed);
     const operator = new Installation(bed, 'raftcluster-system');
     const user = { PATH: `${dirname(bed.controlPlane.kubectl)}:${env.PATH}`, KUBECONFIG: bed.adminKubeconfig };
     const installWith = async (command: string) => {

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 
-import { kubernetesVersion } from '../e2e/harness/run/kubernetes-version.ts';
 import { raftClustersServed } from '../e2e/harness/setup/served.ts';
 import { userEnvironment, type Variables } from '../e2e/plugin/shell.ts';
 import { ARC_IMAGES } from '../testbed/arc-chart.ts';
@@ -39,7 +38,7 @@ export async function startCluster(product: string): Promise<Cluster> {
   };
   // The control plane inherits this, and trades memory for CPU.
   process.env['GOGC'] ??= '400';
-  const bed = await startBed({ ...kubernetesVersion, images, isCrowded: true });
+  const bed = await startBed({ images, isCrowded: true });
   const stopping = new AbortController();
   const { signal } = stopping;
   bed.onStop(async () => stopping.abort());

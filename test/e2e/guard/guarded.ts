@@ -7,7 +7,7 @@ import { established } from '../../testbed/established.ts';
 import type { KubeRef, Manifest } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { guardedLabel, modes } from '../../../src/policies/policy.ts';
-import { expectKubernetesVersion, kubernetesVersion } from '../harness/run/kubernetes-version.ts';
+import { expectKubernetesVersion } from '../harness/run/kubernetes-version.ts';
 import { Autoscaler } from './autoscaler.ts';
 import { follow } from './page.ts';
 import { Release } from './release.ts';
@@ -46,7 +46,6 @@ export class Guarded {
 
   static async start(fixtures: readonly Fixture[]): Promise<Guarded> {
     const bed = await startBed({
-      ...kubernetesVersion,
       controllers,
       featureGates: { MaxUnavailableStatefulSet: true },
     });

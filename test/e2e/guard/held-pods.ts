@@ -5,7 +5,7 @@ import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { runScript } from '../harness/users/follow-page.ts';
 import { raftClusters } from '../harness/invariants/histories.ts';
-import { expectKubernetesVersion, kubernetesVersion } from '../harness/run/kubernetes-version.ts';
+import { expectKubernetesVersion } from '../harness/run/kubernetes-version.ts';
 import { raftClustersServed } from '../harness/setup/served.ts';
 import { deletionDenial } from './deletion-denial.ts';
 import { typeWarnings } from './type-warnings.ts';
@@ -48,7 +48,7 @@ export class HeldPods {
 
   /** Creates `row-0`, `row-1` and so on, and resolves when the policy has seen them all. */
   static async start(holds: readonly Hold[]): Promise<HeldPods> {
-    const bed = await startBed({ ...kubernetesVersion, controllers: ['validatingadmissionpolicy-status-controller'] });
+    const bed = await startBed({ controllers: ['validatingadmissionpolicy-status-controller'] });
     try {
       const held = new HeldPods(bed);
       await expectKubernetesVersion(bed);

@@ -4,7 +4,7 @@ import type { Bed } from '../../testbed/bed.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { followPage, runScript } from '../harness/users/follow-page.ts';
 import { raftClusters } from '../harness/invariants/histories.ts';
-import { expectKubernetesVersion, kubernetesVersion } from '../harness/run/kubernetes-version.ts';
+import { expectKubernetesVersion } from '../harness/run/kubernetes-version.ts';
 import { raftClustersServed } from '../harness/setup/served.ts';
 import { typeWarnings } from './type-warnings.ts';
 
@@ -36,7 +36,7 @@ export class ListedObjects {
 
   /** Creates the namespaces `row-0`, `row-1` and so on, and `store`. Resolves when the policies have seen them all. */
   static async start(listings: readonly Listing[]): Promise<ListedObjects> {
-    const bed = await startBed({ ...kubernetesVersion, controllers: ['validatingadmissionpolicy-status-controller'] });
+    const bed = await startBed({ controllers: ['validatingadmissionpolicy-status-controller'] });
     try {
       const listed = new ListedObjects(bed);
       await expectKubernetesVersion(bed);

@@ -7,7 +7,7 @@ import type { Manifest } from '../../testbed/kube-object.ts';
 import type { KubectlOptions } from '../../testbed/kubectl.ts';
 import { goldenFolder } from './snapshots/golden-folder.ts';
 import { Histories } from './invariants/histories.ts';
-import { expectKubernetesVersion, kubernetesVersion } from './run/kubernetes-version.ts';
+import { expectKubernetesVersion } from './run/kubernetes-version.ts';
 import { OperatorProcess } from './operator/operator-process.ts';
 import type { OperatorOptions, SceneOperator } from './operator/operator-process.ts';
 import { PodPresence } from './invariants/pod-presence.ts';
@@ -52,7 +52,7 @@ export class Suite {
     const controllers = ['horizontal-pod-autoscaler-controller', 'persistentvolume-binder-controller'];
     // The helper pods of the etcd recovery runbook only sleep.
     const executables = { ...(await selectedServers()), 'busybox:1.37': '/bin/sleep', ...images };
-    const bed = await startBed({ ...kubernetesVersion, controllers, images: executables });
+    const bed = await startBed({ controllers, images: executables });
     try {
       const bundle = bed.run.file('operator.mjs');
       copyFileSync(await operatorBundle(), bundle);

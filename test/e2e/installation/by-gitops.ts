@@ -31,7 +31,7 @@ interface RaftCluster extends KubeObject {
  * `config/default` with every sample, then the chart in its place.
  */
 export async function byGitOps(bed: Bed, place: HelmSetup): Promise<void> {
-  await admitOperatorPods(bed);
+  admitOperatorPods(bed);
   const operator = new Installation(bed, 'raftcluster-system');
   const store = await GuardedStore.start(bed, 'gitops', 4);
   const samples = ['-n', await bed.namespace('gitops-samples'), '-k', config('samples')];

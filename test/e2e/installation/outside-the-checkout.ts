@@ -80,7 +80,7 @@ export async function byGitUrl(bed: Bed): Promise<void> {
   git('-c', 'user.name=test', '-c', 'user.email=test@example.com', 'commit', '--message=All');
   git('tag', 'v0.1.0');
 
-  await admitOperatorPods(bed);
+  admitOperatorPods(bed);
   const store = await GuardedStore.start(bed, 'by-git-url', 4);
   const operator = new Installation(bed, store.namespace);
   const url = `file://${repository}//config/namespaced?ref=v0.1.0&timeout=50s`;

@@ -44,7 +44,7 @@ export class Site {
   }
 
   async #install(): Promise<void> {
-    await admitOperatorPods(this.bed);
+    admitOperatorPods(this.bed);
     const installation = new Installation(this.bed, 'raftcluster-system');
     await installation.kubectl('apply', '--server-side', '--force-conflicts', '-k', 'config/default');
     await installation.identify();

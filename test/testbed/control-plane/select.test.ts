@@ -46,7 +46,7 @@ test.each(['micromamba', 'conda'])('%s downloads a release once, from conda-forg
   const programs = folderWithPrograms('programs');
   installer(name, `until [ "$1" = --prefix ]; do shift; done; mkdir "$2"; cp -r ${programs} "$2/bin"`);
   const first = await select('oldest');
-  expect(await select('1.31')).toEqual({ binaries: first.binaries });
+  expect(await select('1.31')).toEqual({ binaries: first.binaries, minor: '1.31' });
   expect(readdirSync(dirname(first.binaries.kubectl))).toEqual(PROGRAMS);
   expect(readFileSync(join(root, 'calls'), 'utf8')).toMatch(
     /^create .* --override-channels --channel conda-forge --prefix \S+ kubernetes-server=1\.31\.4 .*\n$/,

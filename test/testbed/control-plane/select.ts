@@ -5,8 +5,13 @@ import { emulatedVersions, newestPrebuilt, prebuiltReleases, supportedVersions }
 
 type Log = (line: string) => void;
 
+/** `make e2e KUBERNETES=1.35`, or `oldest`. */
+export const requestedVersion = process.env['KUBERNETES'] || 'newest';
+
 export interface Selection {
   readonly binaries: Binaries;
+  /** The version that the server is or emulates. Not set for `newest` and `any`. */
+  readonly minor?: string;
   /** Set if the binaries are of a newer version, which emulates this one. */
   readonly emulatedVersion?: string;
 }
@@ -26,12 +31,12 @@ export async function selectControlPlane(version: string, log: Log): Promise<Sel
   if (!supportedVersions.some((supported) => supported === minor))
     throw new RangeError(`Kubernetes ${version} is unknown. Use one of: ${supportedVersions.join(', ')}, oldest.`);
   const real = await realRelease(minor, log);
-  if ('folder' in real) return { binaries: inFolder(real.folder) };
+  if ('folder' in real) return { binaries: inFolder(real.folder), minor };
   const emulatedVersion = version === 'oldest' ? emulatedVersions[0] : emulatedVersions.find((each) => each === minor);
   if (emulatedVersion === undefined) throw new Error(`Kubernetes ${minor} is too old to emulate, and ${real.missing}`);
   if (minor in prebuiltReleases)
     log(`the real Kubernetes ${minor} is skipped: ${real.missing}. Emulating ${emulatedVersion} instead.`);
-  return { binaries: await buildControlPlane(log), emulatedVersion };
+  return { binaries: await buildControlPlane(log), minor: emulatedVersion, emulatedVersion };
 }
 
 /** The real binaries of a minor version. conda-forge's etcd is old, but every one of these API servers supports it. */

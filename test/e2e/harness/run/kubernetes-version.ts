@@ -1,13 +1,8 @@
 import { ok } from 'node:assert/strict';
 
 import type { Bed } from '../../../testbed/bed.ts';
+import { requestedVersion as requested } from '../../../testbed/control-plane/select.ts';
 import { emulatedVersions, supportedVersions } from '../../../testbed/control-plane/versions.ts';
-
-/** `make e2e KUBERNETES=1.35`, or `oldest`. */
-const requested = process.env['KUBERNETES'] || 'newest';
-
-/** For `startBed`. */
-export const kubernetesVersion = { kubernetes: requested };
 
 /** The server is, or emulates, the requested version. */
 export async function expectKubernetesVersion(bed: Bed): Promise<void> {
