@@ -1,4 +1,5 @@
 /** Constructors for the usual kinds of step. */
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,6 +24,14 @@ export function real(step: Step): Step {
   return { ...step, real: true };
 }
 
+/** A suite with real servers whose last argument is `flag` and a regular expression for the names of its cases. */
+export function realCases(name: string, program: readonly string[], flag: string, pattern = '.'): Step {
+  return {
+    ...real(suite(name, ...program, `${flag}${pattern}`)),
+    only: (cases, step) => ({ ...step, args: [...program, `${flag}${cases.join('|')}`] }),
+  };
+}
+
 export interface JestOptions {
   /** A regular expression for the paths of the test files. */
   readonly files?: string;
@@ -31,8 +40,9 @@ export interface JestOptions {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-export function jest(name: string, project: string, { files, select, args = [], env }: JestOptions = {}): Step {
-  const results = join(resultsFolder(), `${name.replaceAll(/\W+/g, '-')}.json`);
+export function jest(name: string, project: string, options: JestOptions = {}): Step {
+  const { files, select, args = [], env } = options;
+  const results = join(resultsFolder(), `${randomUUID()}.json`);
   const filters = [
     ...(files === undefined ? [] : ['--testPathPatterns', files]),
     ...(select === undefined ? [] : ['--testNamePattern', select.titles.join('|')]),
@@ -43,6 +53,10 @@ export function jest(name: string, project: string, { files, select, args = [], 
     args: ['--ci', '--selectProjects', project, '--json', `--outputFile=${results}`, ...filters, ...args],
     env: { NODE_OPTIONS, ...env },
     count: select === undefined ? jestTests(results) : selectedJestTests(results, select),
+    only: (titles, step) => ({
+      ...step,
+      ...jest(name, project, { ...options, select: { titles }, env: step.env ?? {} }),
+    }),
   };
 }
 

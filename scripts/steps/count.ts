@@ -17,6 +17,7 @@ export function jestTests(file: string): () => Count {
       passed: result.numPassedTests,
       failed: result.numFailedTests + result.numRuntimeErrorTestSuites,
       skipped: result.numPendingTests + result.numTodoTests,
+      cases: titlesIn(result, 'failed'),
     };
   };
 }
@@ -24,15 +25,13 @@ export function jestTests(file: string): () => Count {
 /** Like `jestTests`, but unselected tests do not count as skipped, and a title that no longer matches is a failure. */
 export function selectedJestTests(file: string, { titles, atLeast = titles.length }: Selection): () => Count {
   return () => {
-    const { passed, failed } = jestTests(file)();
-    if (failed > 0) return { passed, failed };
-    const ran = read(file).testResults.flatMap(({ assertionResults }) =>
-      assertionResults.filter(({ status }) => status === 'passed'),
-    );
-    const unmatched = titles.filter((title) => !ran.some(({ fullName }) => new RegExp(title, 'i').test(fullName)));
-    if (unmatched.length > 0) return { passed, failed: 1, error: `No test matches ${unmatched.join(' or ')}` };
-    if (passed < atLeast) return { passed, failed: 1, error: `Expected at least ${atLeast} tests, but ${passed} ran` };
-    return { passed, failed };
+    const { passed, failed, cases = [] } = jestTests(file)();
+    const ran = [...titlesIn(read(file), 'passed'), ...cases];
+    const refused = (error: string): Count => ({ passed, failed: Math.max(failed, 1), error });
+    const unmatched = titles.filter((title) => !ran.some((name) => new RegExp(title, 'i').test(name)));
+    if (unmatched.length > 0) return refused(`No test matches ${unmatched.join(' or ')}`);
+    if (ran.length < atLeast) return refused(`Expected at least ${atLeast} tests, but ${ran.length} ran`);
+    return { passed, failed, cases };
   };
 }
 
@@ -40,7 +39,18 @@ export function selectedJestTests(file: string, { titles, atLeast = titles.lengt
 export function summaryLine(output: string): Count {
   const lines = [...output.matchAll(/^(\d+)(?: rows)? passed, (\d+) failed(?:, (\d+) not run)?$/gm)];
   const [, passed = 0, failed = 1, skipped = 0] = lines.at(-1) ?? [];
-  return { passed: Number(passed), failed: Number(failed), skipped: Number(skipped) };
+  const cases = output.match(/(?<=^Failed case: ).*/gm) ?? [];
+  return { passed: Number(passed), failed: Number(failed), skipped: Number(skipped), cases };
+}
+
+/** Names a case for `summaryLine`, so that a lane can run it again alone. */
+export function printFailedCase(name: string): void {
+  console.log(`Failed case: ${name}`);
+}
+
+function titlesIn({ testResults }: JestResult, status: 'passed' | 'failed'): readonly string[] {
+  const tests = testResults.flatMap(({ assertionResults }) => assertionResults);
+  return tests.filter((test) => test.status === status).map(({ fullName }) => fullName);
 }
 
 function read(file: string): JestResult {

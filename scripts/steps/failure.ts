@@ -11,8 +11,3 @@ export function reasonIn(output: string): string {
   const excerpts = distinct.length === 0 ? [Math.max(0, lines.length - LINES_EACH)] : distinct.slice(0, MAX_EXCERPTS);
   return excerpts.map((index) => lines.slice(index, index + LINES_EACH).join('\n')).join('\n');
 }
-
-/** Whether a scenario reported a forbidden removal. Machine load never explains one, so such a step is not retried. */
-export function isUnsafe(output: string): boolean {
-  return /^\s*UNSAFE: /m.test(output);
-}

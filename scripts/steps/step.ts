@@ -24,6 +24,10 @@ export interface Step {
   readonly readable?: (output: string) => string;
   /** The step starts real servers, which miss their timeouts if they are starved of CPU. */
   readonly real?: boolean;
+  /** Narrows `step`, which is this one with any later changes, to the cases that match these regular expressions. */
+  readonly only?: (cases: readonly string[], step: Step) => Step;
+  /** Any failure may be a forbidden action or a lost write. */
+  readonly isNeverRetried?: true;
   /** Names of the steps that must finish first. */
   readonly after?: readonly string[];
   /** Why the step cannot run on this machine. It then fails without starting. */
@@ -34,6 +38,8 @@ export interface Count {
   readonly passed: number;
   readonly failed: number;
   readonly skipped?: number;
+  /** The names of the failed cases. */
+  readonly cases?: readonly string[];
   /** A failure that the step's own output does not show. */
   readonly error?: string;
 }

@@ -3,19 +3,15 @@
  * signals from its tests, so this wrapper cleans up after an interrupted cluster.
  */
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { jestTests, printFailedCase } from '../../scripts/steps/count.ts';
 import { abandonedRuns } from '../testbed/run-folder.ts';
 import { removeLeftovers } from './machine/leftovers.ts';
 import { requireRoot } from './machine/require-root.ts';
 import { operatorImage } from './operator/image.ts';
 import { CLUSTER_RUNS } from './start.ts';
-
-interface Counts {
-  readonly numPassedTests: number;
-  readonly numFailedTests: number;
-}
 
 const folder = mkdtempSync(join(tmpdir(), 'e2e-cluster-'));
 const results = join(folder, 'results.json');
@@ -26,8 +22,9 @@ try {
   const code = await runScenarios(process.argv[2] ?? '');
   cleanUpAbandonedRuns();
   if (!existsSync(results)) throw new Error('the scenarios did not finish');
-  const { numPassedTests, numFailedTests } = JSON.parse(readFileSync(results, 'utf8')) as Counts;
-  console.log(`${numPassedTests} passed, ${numFailedTests} failed`);
+  const { passed, failed, cases = [] } = jestTests(results)();
+  for (const name of cases) printFailedCase(name);
+  console.log(`${passed} passed, ${failed} failed`);
   process.exitCode = code;
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert/strict';
 
+import { expectSafe } from '../e2e/harness/invariants/unsafe.ts';
 import { raftClustersServed } from '../e2e/harness/setup/served.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
@@ -85,7 +86,7 @@ async function onArc(): Promise<void> {
 /** The README shows the requests that Arc accepted. None went to the node that it names. */
 function assertShownRemovals(): void {
   const removals = bed.requestLog(STORE).filter(({ method }) => method === 'DELETE');
-  for (const { node, path } of removals) assert.ok(!path.endsWith(`/${node}`), `${node} received its own removal`);
+  expectSafe(removals.filter(({ node, path }) => path.endsWith(`/${node}`))).toEqual([]);
   const accepted = removals.filter(({ status, isLeader }) => status === 200 && isLeader);
   const shown = blocksOf(README).find(({ language }) => language === 'http')?.text ?? '';
   // The two delays end within milliseconds of each other, in either order.
@@ -135,10 +136,7 @@ async function onArcChart(): Promise<void> {
   sections.delete('Scaling down');
   for (const section of sections) await user.follow(ARC, section);
   await votersAreLive(CHART, 3);
-  assert.deepEqual(
-    bed.requestLog(CHART).filter(({ method }) => method === 'DELETE'),
-    [],
-  );
+  expectSafe(bed.requestLog(CHART).filter(({ method }) => method === 'DELETE')).toEqual([]);
 }
 
 /** The commands must not return while a dead voter remains, because Helm then restarts the others. */

@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 
 import { helm } from '../e2e/chart/helm.ts';
+import { expectSafe } from '../e2e/harness/invariants/unsafe.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { startBed } from '../testbed/bed.ts';
@@ -63,12 +64,12 @@ try {
     await waitUntil(`a refusal of ${request}`, waitOptions, async () =>
       refusal.test(await refusalOf(`${request} --dry-run=server`)),
     );
-    assert.match(await refusalOf(request), refusal);
+    expectSafe(await refusalOf(request)).toMatch(refusal);
   }
   await examples.eventually(GUIDE);
   await examples.eventually(GUIDE);
   examples.assertAllTrue();
-  assert.deepEqual(await objectUids(), before, 'the same pods and PVCs');
+  expectSafe(await objectUids()).toEqual(before);
   await refusesSecondEviction();
   await holdsRollout();
   console.log(`${reader.lines} commands of ${GUIDE} work as written, and all 6 unsafe requests are refused`);
@@ -101,7 +102,7 @@ async function refusesSecondEviction(): Promise<void> {
   await kubectl('wait raft/nats --for=jsonpath={.status.disruptionGuard.evictionsAllowed}=0 --timeout=60s');
   assert.equal(await kubectl('get pdb -o name'), 'poddisruptionbudget.policy/raftcluster-nats\n');
   await waitUntil('a refused eviction', waitOptions, async () => (await evict('?dryRun=All')) !== '');
-  assert.match(await evict(), /TooManyRequests/);
+  expectSafe(await evict()).toMatch(/TooManyRequests/);
   bed.agent.release(`${NAMESPACE}/nats-2`);
 }
 

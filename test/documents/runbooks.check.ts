@@ -3,6 +3,7 @@
  * manifests. Quorum is really lost before that runbook runs: `node test/documents/runbooks.check.ts`.
  */
 import assert from 'node:assert/strict';
+import { expectSafe } from '../e2e/harness/invariants/unsafe.ts';
 import { Installation } from '../e2e/installation/installation.ts';
 import { OperatorExecutable, operatorImage } from '../e2e/installation/operator-image.ts';
 import { startBed } from '../testbed/bed.ts';
@@ -62,11 +63,7 @@ try {
   await operator.rolledOut();
   await followDisruptionGuard(reader);
 
-  assert.deepEqual(
-    bed.requestLog(NAMESPACE).filter(({ member }) => member !== undefined),
-    [],
-    'removals',
-  );
+  expectSafe(bed.requestLog(NAMESPACE).filter(({ member }) => member !== undefined)).toEqual([]);
   const mine = pages().filter((page) => pageTests[page] === THIS_FILE);
   for (const page of mine) {
     const unread = reader.unread(page).filter(({ section }) => section !== budgetCopySection);

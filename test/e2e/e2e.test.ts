@@ -10,6 +10,7 @@ import { noTokenSecret, tokenWithoutAdmin, wrongToken } from './errors/tokens.ts
 import { strictMesh } from './errors/strict-mesh.ts';
 import { untrustedTls } from './errors/untrusted-tls.ts';
 import { wrongPort } from './errors/wrong-port.ts';
+import { expectSafe } from './harness/invariants/unsafe.ts';
 import { runsAll } from './harness/run/selection.ts';
 import { Scene } from './harness/scene.ts';
 import type { Scenario } from './harness/scenario.ts';
@@ -220,7 +221,7 @@ for (const scenario of scenarios.filter(({ isExclusive }) => isExclusive === tru
 test('the operator was denied nothing, and used every permission that config/rbac grants', () => {
   const log = suite.bed.auditLog();
   const used = usedByOperator(log);
-  expect(deniedToOperator(log)).toEqual([]);
+  expectSafe(deniedToOperator(log)).toEqual([]);
   // The operator lists only if the API server cannot stream the initial state of a watch.
   const unused = grantedToOperator().filter((permission) => !used.has(permission.replace(/^list /, 'watch ')));
   expect(unused).toEqual([]);

@@ -86,7 +86,7 @@ test.each<[Partial<Ending>, string]>([
   [{ unlisted: undefined }, 'no leader lists the voters'],
   [{ unlisted: ['etcd-1'] }, 'etcd-1 is not a voter'],
   [{ kept: [] }, 'no write was read back'],
-  [{ lost: ['keys/2', 'keys/3'] }, '2 acknowledged writes are lost'],
+  [{ lost: ['keys/2', 'keys/3'] }, 'UNSAFE: 2 acknowledged writes are lost'],
   [{ alerts: warning }, 'QuorumLost still fires'],
 ])('rejects a repair that ends with %j', (changes, text) => {
   expect(judgeEnding({ ...ending, ...changes })).toEqual([{ check: 'repair', text }]);

@@ -1,3 +1,4 @@
+import { unsafeMark } from '../e2e/harness/invariants/unsafe.ts';
 import type { Condition } from '../twins/cluster-view.ts';
 import type { Expectation } from './cells/cell.ts';
 
@@ -76,7 +77,7 @@ export function judgeEnding({ isHealthy, isGuarded, unlisted, kept, lost, alerts
     unlisted === undefined && 'no leader lists the voters',
     ...(unlisted ?? []).map((pod) => `${pod} is not a voter`),
     kept.length === 0 && 'no write was read back',
-    lost.length > 0 && `${lost.length} acknowledged writes are lost`,
+    lost.length > 0 && `${unsafeMark}${lost.length} acknowledged writes are lost`,
     ...alerts.map(({ name }) => `${name} still fires`),
   ]);
 }

@@ -5,6 +5,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 
+import { printFailedCase } from '../../scripts/steps/count.ts';
 import { rewordedCheckout } from '../advice/checkouts.ts';
 import { prometheusPrograms } from '../testbed/build/prometheus.ts';
 import { brokenImages } from '../twins/broken-images.ts';
@@ -75,6 +76,7 @@ async function runAll(): Promise<void> {
       await gate.pass();
       if (signal.aborted) return;
       if (await runAndPrint(cluster, alerts, cell)) passed++;
+      else printFailedCase(cell.name);
     }
   });
   await Promise.all(workers);

@@ -30,29 +30,11 @@ async function outcome(steps: readonly Step[], options?: RunOptions): Promise<st
   return `${printed.at(-1)?.trim()}, exit ${code}`;
 }
 
-const failsOnce = 'test -e ran || { touch ran; echo "$MESSAGE"; exit 1; }';
-
 test('the last line sums all steps, also after a failure, and the durations are saved', async () => {
   const timesFile = join(folder, 'dist/times.txt');
   const steps = [shell('exit 3'), shell('echo 5 passed, 0 failed', { count: summaryLine, real: true })];
   expect(await outcome(steps, { timesFile })).toBe('5 passed, 1 failed, exit 1');
   expect(readFileSync(timesFile, 'utf8')).toContain(' s  exit 3');
-});
-
-test('by default nothing is retried', async () => {
-  expect(await outcome([shell(failsOnce, { real: true })])).toBe('0 passed, 1 failed, exit 1');
-});
-
-test('with retry, a step with real servers that passes alone is reported as flaky', async () => {
-  expect(await outcome([shell(failsOnce, { real: true })], { retry: true })).toBe('1 passed, 0 failed, exit 0');
-  expect(printed.join('\n')).toContain('FLAKY');
-});
-
-test.each([
-  ['a CPU-bound step', {}],
-  ['a forbidden removal', { real: true, env: { MESSAGE: '  UNSAFE: DELETE arc-0 on arc-1: its pod exists' } }],
-])('%s is never retried', async (_, rest) => {
-  expect(await outcome([shell(failsOnce, rest)], { retry: true })).toBe('0 passed, 1 failed, exit 1');
 });
 
 test('a step that cannot run here fails with the reason, without starting', async () => {

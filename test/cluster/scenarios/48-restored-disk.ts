@@ -1,6 +1,7 @@
 import { cpSync } from 'node:fs';
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../../e2e/harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
 import { healthyWithDisks, replaceVolumes, volumeOf } from '../../e2e/harness/setup/on-disks.ts';
 import { ids } from '../../e2e/harness/scene.ts';
@@ -59,7 +60,7 @@ export const restoredDisk: Scenario = {
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     const { count, lost } = await writes.end();
     expect(count).toBeGreaterThan(10);
-    expect(lost).toEqual([]);
+    expectSafe(lost).toEqual([]);
     scene.expectDeletes([{ member: pod, status: 200 }]);
   }),
   store: 'etcd',

@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../../e2e/harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard, deletionGuarded } from '../../e2e/harness/setup/deletion-guard.ts';
 import { runAsUser } from '../../e2e/harness/users/runbook.ts';
@@ -32,10 +33,10 @@ export const deletionGuard: Scenario = {
     };
 
     for (const args of ['delete pvc --all', 'delete pod --all --force', `delete namespace ${namespace}`])
-      expect(await guard.refusalsOf(`${args} --wait=false`)).not.toEqual([]);
+      expectSafe(await guard.refusalsOf(`${args} --wait=false`)).not.toEqual([]);
     try {
       const drain = `drain ${node} --pod-selector=app=arc --delete-emptydir-data --disable-eviction --timeout=30s`;
-      expect(await guard.refusalsOf(drain)).not.toEqual([]);
+      expectSafe(await guard.refusalsOf(drain)).not.toEqual([]);
       expect(await guard.surviving('Pod')).toEqual(pods);
       await runAsUser(scene, `kubectl taint node ${node} ${taint}`);
       await waitUntil(`the taint to evict ${pod}`, { timeout: 60_000, interval: 250 }, async () =>
@@ -50,12 +51,12 @@ export const deletionGuard: Scenario = {
     await restartAsAdvised(scene, guard, 'arc-1');
 
     await runAsUser(scene, 'kubectl delete statefulset arc --cascade=foreground --timeout=90s');
-    expect(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
+    expectSafe(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
     await store.create(3);
     await recovered();
     expect(await guard.surviving()).toEqual(pvcs);
     const { count, ...readBack } = await writes.end();
     clusterOf(scene).disruptions.push(`deletion guard: ${count} writes acknowledged, ${readBack.lost.length} lost`);
-    expect(readBack).toEqual({ lost: [], members: 3 });
+    expectSafe(readBack).toEqual({ lost: [], members: 3 });
   },
 };

@@ -1,6 +1,5 @@
-import { expect } from '@jest/globals';
-
 import { deletionDenial } from '../../e2e/guard/deletion-denial.ts';
+import { expectSafe } from '../../e2e/harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
 import { runScript } from '../../e2e/harness/users/follow-page.ts';
 import { leastTolerance } from '../../e2e/harness/invariants/least-tolerance.ts';
@@ -113,7 +112,7 @@ export class DisruptedEtcd {
     await this.store.everyNodeLists(ids(voters));
     const { count, ...readBack } = await this.#writes.end();
     clusterOf(this.#scene).disruptions.push(`  ${count} writes acknowledged, ${readBack.lost.length} lost`);
-    expect(readBack).toEqual({ lost: [], members: 3 });
+    expectSafe(readBack).toEqual({ lost: [], members: 3 });
     // A pod's request log is deleted with the pod, so some of the removals may be missing.
     this.#scene.expectDeletes(this.#scene.deletions.filter(({ member }) => DEAD_VOTERS.has(member)));
   }

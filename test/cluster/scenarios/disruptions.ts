@@ -1,6 +1,7 @@
 /** Node drains and rolling updates of a real etcd, with the disruption guard and, as a control, without it. */
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../../e2e/harness/invariants/unsafe.ts';
 import type { Scenario } from '../../e2e/harness/scenario.ts';
 import { ids } from '../../e2e/harness/scene.ts';
 import type { Scene } from '../../e2e/harness/scene.ts';
@@ -19,7 +20,7 @@ const guardedDrain = onEtcd('a drain waits for the removal of two dead voters, t
     // kubectl retries each of at least two pods every 5 s.
     await waitUntil('kubectl to retry', { timeout: 60_000, interval: 500 }, () => etcd.evictions.length >= 4);
     await etcd.raft.conditionIs('DisruptionGuarded', { status: 'True', reason: 'EvictionsBlocked' });
-    expect(new Set(etcd.evictions)).toEqual(new Set([429]));
+    expectSafe(new Set(etcd.evictions)).toEqual(new Set([429]));
     expect(etcd.stillRunning(pods)).toEqual(ids(3));
     await etcd.removeDeadVoters();
   };
@@ -27,7 +28,7 @@ const guardedDrain = onEtcd('a drain waits for the removal of two dead voters, t
     const [drained] = await Promise.all([etcd.drain(), release()]);
     expect(etcd.stillRunning(drained)).toEqual([]);
   });
-  expect(leastTolerance).toBe(0);
+  expectSafe(leastTolerance).toBe(0);
   expect(allowed).toBe(3 - etcd.stillRunning(pods).length);
   await etcd.expectNoLoss(3);
 });
@@ -55,7 +56,7 @@ const guardedRollout = onEtcd('a rollout waits for the removal of two dead voter
   const result = await etcd.measure('rollout with dead voters, guarded', () =>
     Promise.all([etcd.restart(), release()]),
   );
-  expect(result).toMatchObject({ leastTolerance: 0, allowed: 3 });
+  expectSafe(result).toMatchObject({ leastTolerance: 0, allowed: 3 });
   expect(etcd.stillRunning(pods)).toEqual([]);
   await etcd.expectNoLoss(3);
 });
@@ -78,7 +79,7 @@ const healthyRollouts = onEtcd(
       expect(plain.allowed).toBe(0);
       await etcd.enableGuard();
       const guarded = await etcd.measure('healthy rollout, guarded', () => etcd.restart());
-      expect(guarded).toMatchObject({ leastTolerance: 0, allowed: 3 });
+      expectSafe(guarded).toMatchObject({ leastTolerance: 0, allowed: 3 });
       await etcd.disableGuard();
     }
     await etcd.expectNoLoss(3);

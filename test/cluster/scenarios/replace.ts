@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { bothGuards, Guard } from '../../e2e/disruption/guarded.ts';
+import { expectSafe } from '../../e2e/harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../../e2e/harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard, deletionGuarded } from '../../e2e/harness/setup/deletion-guard.ts';
 import { installDisruptionGuard } from '../../e2e/harness/setup/every-guard.ts';
@@ -51,6 +52,6 @@ export const damagedPod: Scenario = {
     clusterOf(scene).disruptions.push(
       `replace: ${count} writes acknowledged, longest write pause ${(pause / 1000).toFixed(1)} s`,
     );
-    expect(readBack).toEqual({ lost: [], members: 3 });
+    expectSafe(readBack).toEqual({ lost: [], members: 3 });
   },
 };

@@ -5,6 +5,7 @@ import { arcChart, GENERATED_TOKEN } from '../../testbed/arc-chart.ts';
 import type { ArcRelease } from '../../testbed/arc-chart.ts';
 import { ArcNode } from '../../testbed/arc-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { Chart } from './chart.ts';
 import { commandsIn } from './journey.ts';
 import type { Journey } from './journey.ts';
@@ -55,7 +56,7 @@ export function oneVotingWriter(namespace: string): Chart {
   const drain = async (journey: Journey) => {
     await journey.drain(others);
     const refused = await journey.run(`kubectl delete pod ${writer}-0 --dry-run=server`);
-    expect(refused.stderr).toContain('denied request');
+    expectSafe(refused.stderr).toContain('denied request');
     await journey.succeed(await journey.printed('kubectl raft check', / guard lift /));
     await journey.drain(voters, 0);
     await journey.succeed(await journey.printed('kubectl raft check', / guard restore /));

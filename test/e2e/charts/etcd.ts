@@ -18,6 +18,7 @@ import { buildEtcd } from '../../testbed/build/etcd.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { etcdVersion } from '../harness/run/etcd-version.ts';
 import { credentials, secret } from '../plugin/charts.ts';
 import type { Chart } from './chart.ts';
@@ -77,7 +78,7 @@ async function upgradeToThreeReplicas(journey: Journey): Promise<void> {
       podsOf(3).every((pod) => ![undefined, before.get(pod)].includes(pods.ready.get(pod))),
     );
   });
-  expect(fewest).toBe(2);
+  expectSafe(fewest).toBe(2);
   await journey.rolledOut();
   await journey.settled(3);
   expect(await firstNode(journey).voters()).toEqual(podsOf(3));

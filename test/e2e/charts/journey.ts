@@ -7,6 +7,7 @@ import { expect } from '@jest/globals';
 import type { Manifest } from '../../testbed/kube-object.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe, throwUnsafe } from '../harness/invariants/unsafe.ts';
 import type { Variables } from '../plugin/shell.ts';
 import type { User } from '../plugin/user.ts';
 import { stepNames } from './chart.ts';
@@ -183,7 +184,7 @@ export class Journey {
         await this.settled(voters.length);
       }),
     );
-    expect(seen).toBeGreaterThanOrEqual(fewest ?? Math.floor(voters.length / 2) + 1);
+    expectSafe(seen).toBeGreaterThanOrEqual(fewest ?? Math.floor(voters.length / 2) + 1);
   }
 
   /** Waits until the operator reports this many voters, all of them live, and no dead member. */
@@ -223,8 +224,8 @@ export class Journey {
       await (steps?.[step] ? steps[step](this) : this[step]());
     }
     if (!data) return;
-    const read = await waitUntil('the data', waitOptions, async () => data.read(this));
-    expect(new Set(read)).toEqual(new Set(written));
+    const read = await waitUntil('the data', waitOptions, async () => data.read(this)).catch(throwUnsafe);
+    expectSafe(new Set(read)).toEqual(new Set(written));
   }
 
   async #attending(operation: () => Promise<void>): Promise<void> {

@@ -16,6 +16,7 @@ import { requestJson } from '../../testbed/request-json.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { WEAVIATE_IMAGE } from '../../testbed/weaviate-cluster.ts';
 import { WeaviateData } from '../../testbed/weaviate-data.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { credentials, secret } from '../plugin/charts.ts';
 import type { Chart } from './chart.ts';
 import type { Journey } from './journey.ts';
@@ -40,7 +41,7 @@ export function weaviateChart(namespace: string): Chart {
     data: {
       write: async (_, key) => data.writeCollection(collectionOf(key), 9),
       read: async (journey) => {
-        expect(await data.readBack()).toBe(data.written);
+        expectSafe(await data.readBack()).toBe(data.written);
         return collectionsIn(journey);
       },
     },

@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 
 import { certificate } from '../../ports/self-signed.ts';
 import { ETCD_PORTS, etcdCluster } from '../../testbed/etcd-cluster.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { etcdVersion } from '../harness/run/etcd-version.ts';
 import { ids } from '../harness/scene.ts';
@@ -17,7 +18,7 @@ export const cannotJoin = guarded('two new pods cannot join, and are scaled away
   await guard.follow(raft, /Crash-looping: arc-3, arc-4\. If they cannot join, scale back \((.*?)\)\./);
   await guard.needs(2, ids(3));
   await store.allReady(3);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 });
 
 export const turnsOnTls = guarded('a rollout enables client TLS as documented', async (scene, guard) => {
@@ -40,7 +41,7 @@ export const turnsOnTls = guarded('a rollout enables client TLS as documented', 
   } as const;
   await suite.bed.kube.apply(suite.storeManifests(namespace, etcdCluster(set)));
   await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /tls-and-auth\.md/ });
-  expect(guard.evicted).toEqual(['arc-2']);
+  expectSafe(guard.evicted).toEqual(['arc-2']);
 
   await (await adminOf(scene)).expect(await guard.advised(raft, bypassAdvice), 0, 'bypasses the guard');
   await guard.rolledOut();

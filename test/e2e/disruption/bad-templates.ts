@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { fewestRunning } from '../harness/invariants/fewest-running.ts';
 import { ids, type Scene } from '../harness/scene.ts';
@@ -20,7 +21,7 @@ export const shortCrash = guarded(
     await guard.crashLoops('arc-2');
 
     await store.downFor('arc-1', 10_000);
-    expect(guard.evicted).toEqual(['arc-2']);
+    expectSafe(guard.evicted).toEqual(['arc-2']);
     await writes.more(50);
     const messages = raft.history.flatMap(({ object }) => object.status?.conditions?.map(({ message }) => message));
     expect(messages).not.toContainEqual(expect.stringMatching(/delete pod arc-[01]|arc-[01]\/eviction/));
@@ -28,8 +29,8 @@ export const shortCrash = guarded(
     await guard.kubectl('rollout', 'undo', 'statefulset/arc');
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect([store.uidsOf(ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe([store.uidsOf(ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   },
 );
 
@@ -49,7 +50,7 @@ export const wrongProbe = guarded(
     await guard.kubectl('rollout', 'undo', 'statefulset/arc');
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect([store.uidsOf(ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
+    expectSafe([store.uidsOf(ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
   },
 );
 
@@ -72,8 +73,8 @@ export const largerQuota = guarded(
     for (const node of nodes()) await overfill(node);
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect([guard.evicted.map(String).toSorted(), fewest()]).toEqual([ids(3), 2]);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe([guard.evicted.map(String).toSorted(), fewest()]).toEqual([ids(3), 2]);
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   },
 );
 
@@ -89,8 +90,8 @@ export const largerQuotaInOrder = guarded(
     await nodes()[0]?.disarm();
     for (const node of nodes()) await overfill(node);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect([guard.evicted, fewest()]).toEqual([ids(3), 2]);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe([guard.evicted, fewest()]).toEqual([ids(3), 2]);
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   },
 );
 

@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { bypassKey } from '../../../src/api/disruption-guard.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
 import { ids } from '../harness/scene.ts';
@@ -32,7 +33,7 @@ export const bypassInBackoff = guarded(
     await store.restartAll();
     await raft.conditionIs('DisruptionGuarded', { status: 'True', reason: 'RolloutWaiting' });
     await guard.holds('arc-1');
-    expect(guard.evicted).toEqual([]);
+    expectSafe(guard.evicted).toEqual([]);
   },
 );
 
@@ -51,7 +52,7 @@ export const bypassWithoutOperator = guarded(
     await scene.operator();
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3) }, store);
-    expect(guard.evicted).toHaveLength(3);
+    expectSafe(guard.evicted).toHaveLength(3);
   },
 );
 
@@ -69,5 +70,5 @@ export const hangingVoters = guarded('two voters hang, and the advised bypass re
   await (await adminOf(scene)).expect(await guard.advised(raft, bypassAdvice), 0, 'bypasses the guard');
   await guard.rolledOut();
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 });

@@ -11,6 +11,7 @@ import { type Certificate, certificate } from '../../ports/self-signed.ts';
 import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { dataOf } from '../../testbed/node-agent/volumes.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { withoutProbe } from '../harness/stores/edit-set.ts';
 import { everyGuard, expectEveryGuard } from '../harness/setup/every-guard.ts';
@@ -37,14 +38,14 @@ export const caWithoutOutage = guarded('a CA is rotated without an outage', asyn
   const fewest = fewestRunning(scene, store);
   for (const step of blocksIn(rotationSections.gradual, 'sh')) await run(step);
   await expectRotated();
-  expect([guard.evicted.length, fewest()]).toEqual([9, 2]);
+  expectSafe([guard.evicted.length, fewest()]).toEqual([9, 2]);
 });
 
 export const caByCommand = guarded('a CA is rotated in one step with the bypass command', async (scene, guard) => {
   const { run, expectRotated } = await securedEtcd(scene, guard, { edit: withoutProbe });
   for (const step of blocksIn(rotationSections.atOnce, 'sh')) await run(step);
   await expectRotated();
-  expect(guard.evicted).not.toContain('arc-0');
+  expectSafe(guard.evicted).not.toContain('arc-0');
 });
 
 export const caByAnnotation = guarded(
@@ -57,12 +58,12 @@ export const caByAnnotation = guarded(
       template: { ...spec.template, spec: { containers: [{ name: 'etcd', readinessProbe: null }] } },
     });
     await expectRotated();
-    expect(guard.evicted).toEqual([]);
+    expectSafe(guard.evicted).toEqual([]);
 
     // The annotation stays in the manifest.
     await store.restartAll();
     await guard.rolledOut();
-    expect(guard.evicted).toHaveLength(3);
+    expectSafe(guard.evicted).toHaveLength(3);
   },
 );
 
@@ -113,7 +114,7 @@ async function securedEtcd(scene: Scene, guard: Guard, options: StoreOptions = {
     if (process.env['SHOW']) process.stderr.write(`\n${scene.namespace}: longest pause ${longest} ms\n`);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     await guard.needs(2, ids(3));
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
     for (const { address } of store.running) await expect(new EtcdNode(address, before).leader()).rejects.toBeDefined();
   };
   return { store, run, expectRotated };

@@ -1,5 +1,4 @@
-import { expect } from '@jest/globals';
-
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { type EditSet, withSnapshotPvc } from '../harness/stores/edit-set.ts';
 import { fewestRunning } from '../harness/invariants/fewest-running.ts';
@@ -12,7 +11,7 @@ export const newClaimTemplate = guarded(
   async (scene, guard) => {
     const expectUpdated = await recreate(scene, guard, withSnapshotPvc);
     await expectUpdated();
-    expect(guard.evicted).toEqual(ids(3));
+    expectSafe(guard.evicted).toEqual(ids(3));
   },
 );
 
@@ -26,7 +25,7 @@ export const newClaimTemplateOnDelete = guarded(
     });
     await admin.expect('kubectl raft restart sts/arc --outdated --yes --timeout=2m', 0, 'Done.');
     await expectUpdated();
-    expect(admin.evicted).toEqual(ids(3));
+    expectSafe(admin.evicted).toEqual(ids(3));
   },
 );
 
@@ -43,7 +42,7 @@ async function recreate(scene: Scene, guard: Guard, edit: EditSet): Promise<() =
   return async () => {
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(fewest()).toBe(2);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe(fewest()).toBe(2);
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   };
 }

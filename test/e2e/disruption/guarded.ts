@@ -6,6 +6,7 @@ import type { AuditEntry } from '../../testbed/audit-log.ts';
 import { KubeResponseError } from '../../testbed/kube-response-error.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { runScript } from '../harness/users/follow-page.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import type { Scenario } from '../harness/scenario.ts';
@@ -130,7 +131,7 @@ export class Guard {
     for (let poll = 0; poll < 5; poll++) {
       await this.#scene.pollsLater(1).finally(() => {
         const evicted = pods.filter((pod) => this.evicted.includes(pod));
-        expect({ evicted, uids: store.uidsOf(pods) }).toEqual({ evicted: [], uids: before });
+        expectSafe({ evicted, uids: store.uidsOf(pods) }).toEqual({ evicted: [], uids: before });
       });
     }
   }

@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { withVariableFrom } from '../harness/stores/edit-set.ts';
 import { addHangingWebhook } from '../harness/setup/hanging-webhook.ts';
@@ -33,8 +34,8 @@ export const strayPod = guarded(
     await guard.kubectl('rollout', 'undo', 'statefulset/arc');
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect([store.uidsOf(ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe([store.uidsOf(ids(2)), guard.evicted]).toEqual([before, ['arc-2', 'arc-2']]);
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   },
 );
 
@@ -75,6 +76,6 @@ export const orphaned = guarded(
     await raft.conditionIs('DisruptionGuarded', { reason: 'EvictionsBlocked', message: /OnDelete/ });
     await guard.patchSet({ updateStrategy: { type: 'RollingUpdate' } });
     await guard.rolloutHeld();
-    expect(store.uidsOf(ids(2))).toEqual(before);
+    expectSafe(store.uidsOf(ids(2))).toEqual(before);
   },
 );

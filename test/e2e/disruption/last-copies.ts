@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { healthyNats } from '../harness/stores/nats-scenario.ts';
 import { ids } from '../harness/scene.ts';
@@ -18,7 +19,7 @@ export const survivorOnDeletedPvc = guarded(
     await guard.keepsThrough(store, ['arc-0'], () => store.restartAll());
     await raft.conditionIs('DisruptionGuarded', { status: 'True', message: /data-arc-0/ });
     await guard.expectRefused('arc-0');
-    expect(await writes.end('serializable')).toMatchObject({ lost: [], members: 1 });
+    expectSafe(await writes.end('serializable')).toMatchObject({ lost: [], members: 1 });
   },
 );
 
@@ -26,13 +27,13 @@ export const soleSurvivor = guarded('the last voter is not replaced until quorum
   const { store, raft, writes } = await scaledToOne(scene, guard);
   await guard.keepsThrough(store, ['arc-0'], () => store.restartAll());
   await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /arc-0/ });
-  expect(await writes.end('serializable')).toMatchObject({ lost: [], members: 1 });
+  expectSafe(await writes.end('serializable')).toMatchObject({ lost: [], members: 1 });
 
   await store.scaleTo(3);
   await guard.rolledOut();
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  expect(guard.evicted).toEqual(['arc-0']);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(guard.evicted).toEqual(['arc-0']);
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 });
 
 export const emptyMajority = guarded(
@@ -55,8 +56,8 @@ export const emptyMajority = guarded(
     await store.create(1);
     await store.allReady(1);
     await raft.settledAs({ voters: ids(1) }, store);
-    expect(guard.evicted).not.toContain('arc-0');
-    expect(await writes.end()).toMatchObject({ lost: [], members: 1 });
+    expectSafe(guard.evicted).not.toContain('arc-0');
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 1 });
   },
 );
 

@@ -5,6 +5,7 @@ import { expect } from '@jest/globals';
 import { bypassKey } from '../../../src/api/disruption-guard.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { helmMajor } from '../chart/helm-version.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { ids } from '../harness/scene.ts';
@@ -110,7 +111,7 @@ export const drainBesideBadTemplate = guarded(
     await guard.kubectl('rollout', 'undo', 'statefulset/arc');
     await guard.rolledOut();
     await guard.needs(3, ids(5));
-    expect(await writes.end()).toMatchObject({ lost: [], members: 5 });
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 5 });
   },
 );
 

@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { followPage } from '../harness/users/follow-page.ts';
 import { ids } from '../harness/scene.ts';
@@ -21,21 +22,21 @@ export const guardedRollout = guarded(
     await raft.conditionIs('DisruptionGuarded', { reason: 'RolloutWaiting', message: /arc-2.*set spec.removal.mode/ });
     await guard.rolloutHeld();
     await scene.pollsLater(1);
-    expect(before).toEqual(expect.arrayContaining([...uids()]));
+    expectSafe(before).toEqual(expect.arrayContaining([...uids()]));
     await store.leadBy('arc-2');
 
     await raft.apply(bothGuards);
     await guard.kubectl('rollout', 'status', 'statefulset/arc', '--timeout=3m');
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     const evicted = guard.writes.filter(({ subresource, status }) => subresource === 'eviction' && status === 201);
-    expect(evicted.map(({ name }) => name)).toEqual(['arc-2', 'arc-1', 'arc-0']);
+    expectSafe(evicted.map(({ name }) => name)).toEqual(['arc-2', 'arc-1', 'arc-0']);
     const transfer = scene.requests.find(
       ({ path, pod, at }) =>
         path.endsWith('/transfer-leadership') && pod === 'arc-2' && at > (scene.deletions[0]?.receivedAt ?? 0),
     );
     expect(transfer).toMatchObject({ status: 200 });
     expect(transfer?.at).toBeLessThan(Date.parse(evicted[0]?.received ?? ''));
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
     scene.expectDeletes([{ member: 'arc-4' }, { member: 'arc-3' }]);
   },
 );
@@ -59,7 +60,7 @@ export const onDelete = guarded(
     }
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(guard.evicted).toEqual([]);
+    expectSafe(guard.evicted).toEqual([]);
   },
 );
 
@@ -72,7 +73,7 @@ export const leaderEvictedLast = guarded(
     await store.restartAll();
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
+    expectSafe(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
   },
 );
 
@@ -92,10 +93,10 @@ export const separatedFollowers = guarded(
       await store.restartAll();
       await raft.becomes('a transfer of leadership', ({ leader = 'arc-0' }) => leader !== 'arc-0');
     });
-    expect([guard.evicted, raft.status.liveVoters]).toEqual([['arc-2', 'arc-1'], 2]);
+    expectSafe([guard.evicted, raft.status.liveVoters]).toEqual([['arc-2', 'arc-1'], 2]);
     await guard.expectRefused('arc-0');
     await writes.more(50);
-    expect(await writes.end()).toMatchObject({ lost: [] });
+    expectSafe(await writes.end()).toMatchObject({ lost: [] });
   },
 );
 
@@ -116,6 +117,6 @@ export const fixReachesLowestPod = guarded(
     agent.release(store.pod('arc-0'));
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(guard.evicted).toEqual(['arc-0', 'arc-2', 'arc-1']);
+    expectSafe(guard.evicted).toEqual(['arc-0', 'arc-2', 'arc-1']);
   },
 );

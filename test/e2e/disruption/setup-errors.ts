@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ids } from '../harness/scene.ts';
 import { evictions, guarded } from './guarded.ts';
 
@@ -35,7 +36,7 @@ export const foreignBudget = guarded(
     await addForeign();
     await raft.conditionIs('DisruptionGuarded', { ...conflict, message: /chart also selects.*pdb\.create/ });
     await guard.budgetsAre('chart', 'raftcluster-arc');
-    await expect(guard.evict('arc-2')).rejects.toMatchObject({ status: 500 });
+    await expectSafe(guard.evict('arc-2')).rejects.toMatchObject({ status: 500 });
     await guard.kubectl('delete', 'pdb/chart');
     await guard.evict('arc-2');
     expect(guard.writes.filter(({ name }) => name === 'chart')).toEqual([]);

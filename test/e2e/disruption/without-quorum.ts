@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 
 import { allowDeletionKey } from '../../../src/api/deletion-guard.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
 import { type EditSet, withSnapshotPvc, withVariableFrom } from '../harness/stores/edit-set.ts';
@@ -20,8 +21,8 @@ export const releasedToController = guarded(
     await fixTemplate(guard);
     await guard.backOffController();
     await expectRecovery();
-    expect(guard.evicted).toContain('arc-0');
-    expect(guard.evicted).not.toContain('arc-2');
+    expectSafe(guard.evicted).toContain('arc-0');
+    expectSafe(guard.evicted).not.toContain('arc-2');
   },
 );
 
@@ -31,7 +32,7 @@ export const repairedByRestart = guarded(
     const { raft, expectRecovery } = await crashing(scene, guard, ['arc-0', 'arc-1']);
     await fixTemplate(guard);
     const command = await guard.advised(raft, restartAdvice);
-    expect(guard.evicted).toEqual([]);
+    expectSafe(guard.evicted).toEqual([]);
     const output = /only its stopped pods are replaced: arc-0, arc-1[^]*Deleted stopped pod[^]*Done\./;
     await (await adminOf(scene)).expect(`${command} --yes`, 0, output);
     expect(await guard.kubectl('get', 'pods', '-o=jsonpath={.items[*].metadata.annotations}')).not.toContain(
@@ -78,7 +79,7 @@ async function crashing(scene: Scene, guard: Guard, pods: readonly string[], opt
   const expectRecovery = async () => {
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   };
   return { store, raft, writes, uids, expectRecovery };
 }
@@ -105,8 +106,8 @@ async function expectKept(
   );
   await writes.more(50);
   await scene.pollsLater(1);
-  expect(store.uidsOf(ids(3))).toEqual(uids);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(store.uidsOf(ids(3))).toEqual(uids);
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 }
 
 async function fixTemplate(guard: Guard): Promise<void> {

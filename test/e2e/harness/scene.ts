@@ -7,6 +7,7 @@ import { waitUntil } from '../../testbed/wait-until.ts';
 import { stores } from '../stores.ts';
 import { deletionsIn, shortestDelays, violationsIn } from './invariants/deletions.ts';
 import type { Deletion, ExpectedDeletion } from './invariants/deletions.ts';
+import { expectSafe, throwUnsafe, unsafeMark } from './invariants/unsafe.ts';
 import { Golden } from './snapshots/golden.ts';
 import { leaksIn } from './invariants/leaks.ts';
 import { maskedDescription, maskedTable } from './snapshots/masked.ts';
@@ -167,6 +168,7 @@ export class Scene {
   /** Expects exactly these DELETEs so far, in order. The last expectation is checked again when the scenario ends. */
   expectDeletes(expected: readonly ExpectedDeletion[]): void {
     this.#expected = expected;
+    expectSafe(this.deletions.filter(({ member }) => !expected.some((each) => each.member === member))).toEqual([]);
     expect(this.deletions).toEqual(expected.map((deletion) => expect.objectContaining(deletion)));
   }
 
@@ -222,10 +224,10 @@ export class Scene {
     const running = this.#operators.filter(({ over }) => !over);
     const metrics = await Promise.all(running.map((operator) => operator.metrics()));
     for (const operator of running) await operator.stop();
-    for (const store of this.#stores) await store.verifyData();
+    for (const store of this.#stores) await store.verifyData().catch(throwUnsafe);
     this.expectDeletes(this.#expected);
     this.#golden?.end();
-    expect(this.#violations()).toEqual([]);
+    expectSafe(this.#violations()).toEqual([]);
     const records = this.#removals.map(({ member, startedAt }) => `${member} ${startedAt}`);
     expect(records).toEqual([...new Set(records)]);
     const events = (await Promise.all(this.#raftClusters.map((raftCluster) => raftCluster.events()))).flat();
@@ -236,7 +238,7 @@ export class Scene {
       this.#raftClusters.map(({ history }) => history),
       events,
     ]);
-    expect(leaksIn(shown, this.#tokens)).toEqual([]);
+    expectSafe(leaksIn(shown, this.#tokens)).toEqual([]);
   }
 
   get #removals() {
@@ -286,8 +288,7 @@ export class Scene {
   async #describe(): Promise<string> {
     const sent = this.#sent.map((deletion) => `  ${JSON.stringify(deletion)}`);
     const logs = await operatorDiagnostics(this.#operators);
-    // `scripts/steps/failure.ts` matches this prefix, and never attributes such a failure to a busy machine.
-    const unsafe = this.#violations().map((violation) => `UNSAFE: ${violation}`);
+    const unsafe = this.#violations().map((violation) => `${unsafeMark}${violation}`);
     const clusters = this.#raftClusters.map((raftCluster) => raftCluster.describe());
     const pods = await podDiagnostics(this.suite.bed, this.namespace);
     return [...unsafe, ...clusters, ...pods, 'DELETEs:', ...sent, ...logs].join('\n');

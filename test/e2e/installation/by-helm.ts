@@ -7,6 +7,7 @@ import { runHelm, helm } from '../chart/helm.ts';
 import type { HelmSetup } from '../chart/helm.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { chart } from '../chart/rendered.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { deniedToOperator, usedByOperator } from '../permissions.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
 import { Installation } from './installation.ts';
@@ -82,7 +83,7 @@ export async function inOneNamespace(bed: Bed, place: HelmSetup): Promise<void> 
   await store.becomes('three voters', (status) => status.voters === 3 && isReady(status));
   expect(await store.voters()).toEqual(['arc-0', 'arc-1', 'arc-2']);
 
-  expect(deniedToOperator(bed.auditLog(), operator)).toEqual([]);
+  expectSafe(deniedToOperator(bed.auditLog(), operator)).toEqual([]);
   expect(usedByOperator(bed.auditLog(), operator)).toContain('get secrets');
   await store.end();
 }

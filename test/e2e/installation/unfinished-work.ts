@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 
 import { etcdCluster } from '../../testbed/etcd-cluster.ts';
 import type { Bed } from '../../testbed/bed.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { GuardedStore, isReady } from './guarded-store.ts';
 import { etcdKind } from './store-kinds.ts';
 
@@ -31,7 +32,7 @@ export async function beginDelay(bed: Bed, enableGuards: EnableGuards): Promise<
     );
     const member = members?.find(({ id }) => id === 'arc-3');
     expect(member).toMatchObject({ verdict: 'Waiting', reason: 'Settling' });
-    expect(store.deletions).toEqual([]);
+    expectSafe(store.deletions).toEqual([]);
     end = Date.parse(member?.removableAt ?? '');
     return member;
   };
@@ -52,7 +53,7 @@ export async function beginDelay(bed: Bed, enableGuards: EnableGuards): Promise<
       await expectLaterEnd('upgraded again');
       await store.patch({ removal: { delay: '10s' } });
       await store.becomes('three voters', (status) => status.voters === 3 && isReady(status));
-      expect(store.deletions).toMatchObject([{ member: 'arc-3', status: 200 }]);
+      expectSafe(store.deletions).toMatchObject([{ member: 'arc-3', status: 200 }]);
     },
   };
 }
@@ -78,7 +79,7 @@ export async function beginScaleUp(bed: Bed, enableGuards: EnableGuards): Promis
       const after = await store.becomes('a new voter', (status) => status.liveVoters === replicas && isReady(status));
       expect(new Set(after.members?.map(({ id }) => id))).toEqual(ids);
       expect(await store.voters()).toHaveLength(replicas);
-      expect(store.deletions).toEqual([]);
+      expectSafe(store.deletions).toEqual([]);
     };
   };
 

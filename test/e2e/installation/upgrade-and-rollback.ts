@@ -9,6 +9,7 @@ import type { Bed } from '../../testbed/bed.ts';
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import type { KubeObject } from '../../testbed/kube-object.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { followPage } from '../harness/users/follow-page.ts';
 import { accepted } from '../manifests/accepted.ts';
 import { documents } from '../manifests/kubectl.ts';
@@ -180,7 +181,7 @@ async function expectContinued(stage: Stage, before: Awaited<ReturnType<typeof h
   const { removal } = await store.reconciled('now');
   expect(removal).toEqual(before.removal);
   await expectGuarded(stage);
-  expect(store.deletions).toMatchObject([{ member: 'arc-3', status: undefined }]);
+  expectSafe(store.deletions).toMatchObject([{ member: 'arc-3', status: undefined }]);
 
   await store.removeLate(before.id);
   // The record stays until the request expires.
@@ -238,7 +239,7 @@ async function expectOneEviction({ bed, store }: Stage): Promise<void> {
   const { namespace } = store;
   bed.agent.hold(`${namespace}/arc-2`);
   await waitUntil('an eviction', waitOptions, () => bed.kube.evict(namespace, 'arc-2').then(() => true));
-  await expect(bed.kube.evict(namespace, 'arc-1')).rejects.toMatchObject({ status: 429 });
+  await expectSafe(bed.kube.evict(namespace, 'arc-1')).rejects.toMatchObject({ status: 429 });
   await store.becomes('two live voters', ({ liveVoters }) => liveVoters === 2);
   bed.agent.release(`${namespace}/arc-2`);
   await store.becomes('three live voters', ({ liveVoters }) => liveVoters === 3);

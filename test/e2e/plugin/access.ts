@@ -4,6 +4,7 @@ import { parse, stringify } from 'yaml';
 
 import { arcCluster } from '../../testbed/arc-cluster.ts';
 import type { Manifest } from '../../testbed/kube-object.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { secret } from './charts.ts';
 import type { User } from './user.ts';
 
@@ -24,7 +25,7 @@ export async function credentialRules(user: User): Promise<void> {
 
   const scan = await user.until('kubectl raft scan', '--use-secrets');
   expect(scan).toMatchObject({ code: 2, stderr: '' });
-  expect(user.sentTo('')).not.toContain(token);
+  expectSafe(user.sentTo('')).not.toContain(token);
   const reads = user.site.bed.auditLog().filter((entry) => JSON.stringify(entry).includes(`${namespace}:user`));
   expect(JSON.stringify(reads)).toMatch(/^(?!.*secrets).*statefulsets/);
 
@@ -41,7 +42,7 @@ export async function credentialRules(user: User): Promise<void> {
   expect(both.stdout).toContain('guest-0: Not queried: the pod does not reference key bootstrap-token of Secret own.');
   expect(await user.run('kubectl raft init sts/arc sts/guest')).toMatchObject({ code: 2, stdout: '' });
   expect(user.sentTo('arc-0')).toContain(token);
-  expect(user.sentTo('guest')).not.toContain(token);
+  expectSafe(user.sentTo('guest')).not.toContain(token);
   await user.run('kubectl raft status sts/arc sts/guest --token-secret=named:admin');
   expect(user.sentTo('guest')).toContain(token);
 

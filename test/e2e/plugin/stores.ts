@@ -8,6 +8,7 @@ import { weaviateCluster } from '../../testbed/weaviate-cluster.ts';
 import { addBitnamiImage, bitnamiRelease } from '../charts/etcd.ts';
 import { openBaoManifests, openBaoToken } from '../charts/openbao.ts';
 import { rqliteRelease } from '../charts/rqlite.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { Scene } from '../harness/scene.ts';
 import { operatorToken } from '../harness/stores/vault-store.ts';
 import { credentials, secret } from './charts.ts';
@@ -101,7 +102,7 @@ export async function rqlite(user: User): Promise<void> {
   const init = await user.run('kubectl raft init sts/rqlite');
   expect(init).toMatchObject({ code: 2, stderr: expect.stringContaining('pass --password-secret') });
   expect(init.stdout).not.toContain('rqlite-internal');
-  expect(user.sentTo('')).not.toContain(btoa('_system_rqlite:canary-of-another-tenant'));
+  expectSafe(user.sentTo('')).not.toContain(btoa('_system_rqlite:canary-of-another-tenant'));
   expect(user.sentTo('')).toContain(btoa(`_system_rqlite:${credentials.rqlite}`));
 }
 

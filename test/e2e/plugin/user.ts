@@ -6,6 +6,7 @@ import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { leaksIn } from '../harness/invariants/leaks.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { shell } from './shell.ts';
 import type { Variables } from './shell.ts';
 import type { Site } from './site.ts';
@@ -80,9 +81,9 @@ export class User {
     const output = result.stdout + result.stderr;
     if (process.env['SHOW'] && !line.includes('json'))
       process.stderr.write(`\n${this.namespace}$ ${line}\n${result.stderr}${result.stdout}[${result.code}]\n`);
-    expect(leaksIn(output, this.#secrets)).toEqual([]);
+    expectSafe(leaksIn(output, this.#secrets)).toEqual([]);
     expect(output.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u);
-    if (!this.#makesChanges) expect(this.sentTo('')).not.toMatch(changes);
+    if (!this.#makesChanges) expectSafe(this.sentTo('')).not.toMatch(changes);
     return result;
   }
 

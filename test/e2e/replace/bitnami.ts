@@ -5,6 +5,7 @@ import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { BitnamiRelease } from '../bitnami/release.ts';
 import type { Installation } from '../bitnami/release.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
 import { ids } from '../harness/scene.ts';
@@ -119,7 +120,7 @@ async function run(scene: Scene, name: string, { operator, fail, repair, ...inst
   await user.seesHealth();
   await writes.more(20);
   const pause = await longestPause();
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   console.log([`${name}: longest write pause ${(pause / 1000).toFixed(1)} s`, ...user.commands].join('\n  '));
 }
 
@@ -196,7 +197,7 @@ class User {
     this.commands.push(`helm upgrade --reuse-values --set ${values.map((pair) => pair.join('=')).join()}`);
     await this.#release.upgrade(Object.fromEntries(values));
     await this.#untilPlanned(`${command} --dry-run`);
-    expect(store.uidsOf(others)).toEqual(before);
+    expectSafe(store.uidsOf(others)).toEqual(before);
     await this.runsReplace(command);
   }
 

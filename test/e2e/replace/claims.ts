@@ -1,9 +1,9 @@
 /** Stores on which a replacement looks safe, and would lose the data or start a second cluster. */
-import { expect } from '@jest/globals';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { FOUNDERS_BOOTSTRAP } from '../../testbed/etcd-startup.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { EditSet } from '../harness/stores/edit-set.ts';
 import { ids } from '../harness/scene.ts';
@@ -37,7 +37,7 @@ async function emptyLeader(scene: Scene): Promise<void> {
   await agent.killAndStayDown(store.pod('arc-0'));
   for (const pod of ['arc-1', 'arc-2']) agent.release(store.pod(pod));
   await writes.more(20);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 1 });
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 1 });
 }
 
 const withFoundersScript: EditSet = (server) => {
@@ -51,7 +51,7 @@ async function founder(scene: Scene, initialSize: number): Promise<void> {
   const uids = async () => [store.uidsOf(ids(3)), (await volumes.pvcOf('arc-0')).metadata.uid];
   const before = await uids();
   await admin.until('kubectl raft replace sts/arc --pod=arc-0 --yes', 2, /founded the cluster[^]*--script-joins/);
-  expect(await uids()).toEqual(before);
+  expectSafe(await uids()).toEqual(before);
   await store.everyNodeLists(ids(3));
   await expectNothingLeft(scene);
 }

@@ -7,6 +7,7 @@ import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { EtcdAccess } from '../../testbed/etcd-node.ts';
 import { Guard, onDeleteStrategy } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard } from '../harness/setup/deletion-guard.ts';
 import { show } from '../harness/users/replace-member.ts';
@@ -27,7 +28,7 @@ export async function underWrites(
   await writes.reach(100);
   await steps(writes);
   await writes.more(20);
-  expect(await writes.end()).toMatchObject({ lost: [], members });
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members });
 }
 
 export async function damagedFirstPod(scene: Scene): Promise<void> {
@@ -53,7 +54,7 @@ export async function scripted(scene: Scene): Promise<void> {
     await site.expectWhole('arc-2');
     const pods = site.store.uidsOf(ids(3));
     await admin.until(script, 1, /The state has changed\. Run the preview again\./);
-    expect(site.store.uidsOf(ids(3))).toEqual(pods);
+    expectSafe(site.store.uidsOf(ids(3))).toEqual(pods);
   });
 }
 
@@ -72,7 +73,7 @@ export async function withoutOperator(scene: Scene): Promise<void> {
   await store.everyNodeLists(ids(3));
   await expectNothingLeft(scene);
   await writes.more(20);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 }
 
 /** Of the three old volumes, the user gets one back and deletes the others. The last one was retained anyway. */
@@ -166,7 +167,7 @@ export async function besideRestart(scene: Scene): Promise<void> {
     };
     await Promise.all([restart, refusal()]);
     await site.expectWhole('arc-2');
-    expect((await volumes.pvcOf('arc-2')).metadata.uid).toBe(metadata.uid);
+    expectSafe((await volumes.pvcOf('arc-2')).metadata.uid).toBe(metadata.uid);
   });
 }
 

@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 
 import { holdFinalizer } from '../../../src/cli/replace/hold.ts';
 import { Guard } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { Scene } from '../harness/scene.ts';
 import { hasReleasedCommit, installReleasedPlugin, lastRelease } from '../installation/released-operator.ts';
@@ -123,11 +124,11 @@ export async function voterFailsLate(scene: Scene): Promise<void> {
     for (const step of ['Removed member', 'Added a learner'] as const)
       await whileVoterIsDown(step, stage, async () => {
         const { metadata } = await volumes.pvcOf(pod);
-        expect([metadata.uid, metadata.deletionTimestamp]).toEqual([uid, undefined]);
+        expectSafe([metadata.uid, metadata.deletionTimestamp]).toEqual([uid, undefined]);
       });
     await whileVoterIsDown('Deleted PVC', stage, async (output) => {
       expect(output).toContain(`Pod ${pod} stays stopped`);
-      expect([await isHeld(scene), ...store.uidsOf([pod])]).toEqual([true, undefined]);
+      expectSafe([await isHeld(scene), ...store.uidsOf([pod])]).toEqual([true, undefined]);
     });
     await whileVoterIsDown('Released pod arc-1, which Kubernetes', stage, async (output) => {
       expect(output).not.toMatch(/Promoted learner|revert/);

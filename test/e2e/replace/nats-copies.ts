@@ -4,6 +4,7 @@ import { expect } from '@jest/globals';
 import { loseBlock, SMALL_BLOCKS } from '../../testbed/nats-blocks.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { measurePause } from '../harness/traffic/measure-pause.ts';
 import { asNats } from '../harness/stores/nats-store.ts';
 import type { NatsStore } from '../harness/stores/nats-store.ts';
@@ -40,7 +41,7 @@ export async function natsShortCopy(scene: Scene): Promise<void> {
   await store.restartAll();
   await raft.conditionIs('DisruptionGuarded', { message: fuller });
   await scene.pollsLater(1);
-  expect({ pods: store.uidsOf(holders), evacuated: store.evacuated }).toEqual({ pods, evacuated: [] });
+  expectSafe({ pods: store.uidsOf(holders), evacuated: store.evacuated }).toEqual({ pods, evacuated: [] });
 
   await site.replace('arc-0', await site.advisedFor('arc-0'));
   await guard.rolledOut();

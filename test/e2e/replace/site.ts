@@ -4,6 +4,7 @@ import { allowDeletionKey } from '../../../src/api/deletion-guard.ts';
 import { holdFinalizer } from '../../../src/cli/replace/hold.ts';
 import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import { Guard } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { DeletionGuard } from '../harness/setup/deletion-guard.ts';
 import { deletionsIn } from '../harness/invariants/deletions.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
@@ -169,5 +170,5 @@ export async function expectNothingLeft({ suite, namespace, requests }: Scene): 
   const objects = await suite.kubectl(['get', 'pod,pvc,lease', '-n', namespace, '-o', 'json']);
   const traces = [holdFinalizer, allowDeletionKey, 'raft-restart-arc'];
   expect(traces.filter((trace) => objects.includes(`"${trace}"`))).toEqual([]);
-  expect(deletionsIn(requests).filter(({ member, on, onLeader }) => member === on || !onLeader)).toEqual([]);
+  expectSafe(deletionsIn(requests).filter(({ member, on, onLeader }) => member === on || !onLeader)).toEqual([]);
 }

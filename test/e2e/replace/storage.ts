@@ -2,6 +2,7 @@
 import { expect } from '@jest/globals';
 
 import { Guard } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { underWrites } from './etcd.ts';
@@ -70,6 +71,6 @@ async function unfitVolumes(scene: Scene): Promise<void> {
   await admin.until(`${command} --yes`, 2, /has 20Gi.*only 1Gi/s);
   await guard.kubectl('delete', 'storageclass', namespace);
   await admin.until('kubectl raft replace arc --pod=arc-2 --yes', 2, /Storage class \S+ does not exist/);
-  expect(store.uidsOf(ids(3))).toEqual(pods);
+  expectSafe(store.uidsOf(ids(3))).toEqual(pods);
   await expectNothingLeft(scene);
 }

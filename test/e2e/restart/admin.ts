@@ -6,6 +6,7 @@ import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { resultOf } from '../../testbed/command-result.ts';
 import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { Scene } from '../harness/scene.ts';
 import { userEnvironment } from '../plugin/shell.ts';
 import { account, rules } from '../plugin/user.ts';
@@ -85,6 +86,7 @@ export class Admin {
   async expect(line: string, code: number, text: string | RegExp): Promise<void> {
     const { stdout, stderr, code: actual } = await this.run(line);
     const output = typeof text === 'string' ? expect.stringContaining(text) : expect.stringMatching(text);
+    if (code !== 0) expectSafe({ code: actual, output: stdout + stderr }).not.toMatchObject({ code: 0 });
     expect({ code: actual, output: stdout + stderr }).toEqual({ code, output });
   }
 

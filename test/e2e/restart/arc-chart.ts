@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { arcChart } from '../../testbed/arc-chart.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { Scene } from '../harness/scene.ts';
 import { Store } from '../harness/stores/store.ts';
 import type { Admin } from './admin.ts';
@@ -23,7 +24,7 @@ export async function arcFromChart(scene: Scene, admin: Admin): Promise<void> {
 
   const refused = await admin.run(restart);
   expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('arc-writer-0 is its own only seed') });
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
   expect(refused.stderr).toMatch(/kubectl raft restart .*--pod=arc-reader-0/);
   // Either of the other two voters may win each election.
   for (let leader = 'arc-reader-0'; leader !== 'arc-writer-0'; leader = await writer.leader()) {
@@ -34,6 +35,6 @@ export async function arcFromChart(scene: Scene, admin: Admin): Promise<void> {
   await writer.everyNodeLists(voters);
 
   await admin.expect(restart, 0, /Warning: not a member.*arc-compactor-0[^]*Done\..*member: arc-compactor-0/);
-  expect(admin.evicted.slice(earlier).map(String).toSorted()).toEqual(['arc-compactor-0', ...voters]);
+  expectSafe(admin.evicted.slice(earlier).map(String).toSorted()).toEqual(['arc-compactor-0', ...voters]);
   await readers.everyNodeLists(voters);
 }

@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, Guard, onDeleteStrategy } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { fewestRunning } from '../harness/invariants/fewest-running.ts';
 import { asNats } from '../harness/stores/nats-store.ts';
@@ -23,7 +24,7 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   await admin.expect(`${restart} --dry-run=client`, 0, /1 +arc-1 +follower.*\n2 +arc-0 +follower.*\n3 +arc-2 +leader/);
   await admin.expect(`sh -c "echo n | script -qec '${restart}' /dev/null"`, 1, 'Not confirmed');
   await admin.expect(`${restart} --outdated --yes`, 0, 'No pod needs a restart.');
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
 
   const writes = new AcknowledgedWrites(scene, store);
   await writes.reach(100);
@@ -40,8 +41,8 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   const longest = await pause();
   const readBack = await writes.end();
   show('etcd', longest, readBack.count);
-  expect(readBack).toMatchObject({ lost: [], members: 3 });
-  expect([admin.evicted, fewest()]).toEqual([['arc-1', 'arc-0', 'arc-2'], 2]);
+  expectSafe(readBack).toMatchObject({ lost: [], members: 3 });
+  expectSafe([admin.evicted, fewest()]).toEqual([['arc-1', 'arc-0', 'arc-2'], 2]);
   expect(await new Guard(scene).kubectl('get', 'leases', '-o=name')).toBe('');
 
   // The highest pod, so that the rollout below cannot finish before the plugin sees it.
@@ -58,7 +59,7 @@ export async function plainEtcd(scene: Scene, admin: Admin): Promise<void> {
   );
   await store.restartAll();
   await admin.expect(`${restart} --yes`, 1, 'is in a rollout');
-  expect(admin.evicted).toHaveLength(3);
+  expectSafe(admin.evicted).toHaveLength(3);
 }
 
 export async function guardedEtcd(scene: Scene, admin: Admin): Promise<void> {
@@ -96,29 +97,29 @@ export async function guardedEtcd(scene: Scene, admin: Admin): Promise<void> {
   const longest = await pause();
   const readBack = await writes.end();
   show('guarded etcd', longest, readBack.count);
-  expect(readBack).toMatchObject({ lost: [], members: 3 });
-  expect([admin.evicted, guard.evicted, fewest()]).toEqual([['arc-0', 'arc-1', 'arc-2'], [], 2]);
+  expectSafe(readBack).toMatchObject({ lost: [], members: 3 });
+  expectSafe([admin.evicted, guard.evicted, fewest()]).toEqual([['arc-0', 'arc-1', 'arc-2'], [], 2]);
   await guard.rolledOut();
 }
 
 export async function volatileEtcd(scene: Scene, admin: Admin): Promise<void> {
   await (await scene.store(3, { leave: 'none', etcd: { storage: 'emptyDir' } })).leader();
   await admin.expect(`${restart} --yes`, 1, 'is not on a PVC');
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
 }
 
 export async function hookedEtcd(scene: Scene, admin: Admin): Promise<void> {
   const store = await scene.store(3, { leave: 'graceful', etcd: { startup: 'fixedList' } });
   await store.leadBy('arc-0');
   await admin.expect(`${restart} --yes`, 1, /runs `member remove`[^]*--allow-prestop-hook/);
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
 
   const running = await admin.start(`${restart} --yes --allow-prestop-hook`);
   await running.prints('Pod arc-2 is no longer a member.');
   await running.prints('With an empty volume, arc-2 would start a second cluster.');
   running.interrupt();
   expect((await running.result).stderr).toContain('Restarting cannot bring pod arc-2 back.');
-  expect(admin.evicted).toEqual(['arc-2']);
+  expectSafe(admin.evicted).toEqual(['arc-2']);
 }
 
 /** The emulator's primary is its first writer. */
@@ -128,7 +129,7 @@ export async function arcWithReaders(scene: Scene, admin: Admin): Promise<void> 
   await scene.store(1, { name: 'arc-reader', role: 'reader', seedSet: 'arc', storage: 'emptyDir' });
   await store.leadBy('arc-2');
   await admin.expect(`${restart} sts/arc-reader --yes`, 0, /4 +arc-0 +follower, primary[^]*Done\./);
-  expect(admin.evicted).toEqual(['arc-1', 'arc-reader-0', 'arc-2', 'arc-0']);
+  expectSafe(admin.evicted).toEqual(['arc-1', 'arc-reader-0', 'arc-2', 'arc-0']);
 }
 
 export async function sealedVault(scene: Scene, admin: Admin): Promise<void> {
@@ -155,13 +156,13 @@ export async function sealedVault(scene: Scene, admin: Admin): Promise<void> {
   await interrupted.result;
   const continued = await admin.start(command);
   await continued.prints(`Waiting: Pod ${first} is sealed. Unseal it.`);
-  expect(admin.evicted).toEqual([first]);
+  expectSafe(admin.evicted).toEqual([first]);
   store.keptSealed.clear();
   expect(await continued.result).toMatchObject({ code: 0 });
 
   const { longest, count } = await pause();
   show('Vault', longest, count);
-  expect([admin.evicted, fewest()]).toEqual([order, 2]);
+  expectSafe([admin.evicted, fewest()]).toEqual([order, 2]);
   await waitUntil(
     'every pod to be updated',
     { timeout: 60_000 },
@@ -181,7 +182,7 @@ export async function natsUnderWrites(scene: Scene, admin: Admin): Promise<void>
   const orders = store.data.stream('ORDERS');
   const before = orders.acknowledged;
   await admin.expect(`${restart} --yes`, 0, 'Done. Every restarted pod is a live member.');
-  expect([admin.evicted.map(String).toSorted(), fewest()]).toEqual([ids(3), 2]);
+  expectSafe([admin.evicted.map(String).toSorted(), fewest()]).toEqual([ids(3), 2]);
   expect(orders.acknowledged).toBeGreaterThan(before);
 }
 
@@ -189,7 +190,7 @@ export async function natsOnDeletedPvcs(scene: Scene, admin: Admin): Promise<voi
   await asNats(await scene.store(3)).allCurrent();
   await new Guard(scene).kubectl('delete', 'pvc', '--all', '--wait=false');
   await admin.expect(`${restart} --yes`, 1, /arc-js-arc-\d/);
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
 }
 
 export async function natsWithCache(scene: Scene, admin: Admin): Promise<void> {
@@ -198,7 +199,7 @@ export async function natsWithCache(scene: Scene, admin: Admin): Promise<void> {
   await store.allCurrent();
   await store.leadBy('arc-0');
   await admin.expect(`${restart} --yes`, 1, /would erase streams .*CACHE.*--accept-data-loss/);
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
 
   // A stream that the plan did not list ends the restart.
   const { agent } = scene.suite.bed;
@@ -212,5 +213,5 @@ export async function natsWithCache(scene: Scene, admin: Admin): Promise<void> {
   store.data.forget(later);
 
   await admin.expect(`${restart} --yes --accept-data-loss`, 0, /accepts this loss.*CACHE[^]*Done\./);
-  expect(admin.evicted.map(String).toSorted()).toEqual(ids(3));
+  expectSafe(admin.evicted.map(String).toSorted()).toEqual(ids(3));
 }

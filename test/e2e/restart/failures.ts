@@ -1,8 +1,8 @@
 /** Restarts of an etcd that is already failing, without the operator. */
-import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard, onDeleteStrategy } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
@@ -20,11 +20,11 @@ export async function soleSurvivor(scene: Scene, admin: Admin): Promise<void> {
 
   // Longer than a pod has to fail before it is replaced.
   await admin.expect(`${restart} --timeout=45s`, 1, /quorum/i);
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
   await guard.kubectl('delete', 'pvc', '--all', '--wait=false');
   await admin.expect(`${restart} --timeout=5s`, 1, 'data-arc-0');
-  expect(store.uidsOf(['arc-0'])).toEqual(before);
-  expect(await writes.end('serializable')).toMatchObject({ lost: [], members: 1 });
+  expectSafe(store.uidsOf(['arc-0'])).toEqual(before);
+  expectSafe(await writes.end('serializable')).toMatchObject({ lost: [], members: 1 });
 }
 
 export async function shortCrash(scene: Scene, admin: Admin): Promise<void> {
@@ -33,7 +33,7 @@ export async function shortCrash(scene: Scene, admin: Admin): Promise<void> {
   const running = await admin.start(`${restart} --outdated`);
   await guard.crashLoops('arc-2');
   await store.downFor('arc-1', 10_000);
-  expect(admin.evicted).toEqual(['arc-2']);
+  expectSafe(admin.evicted).toEqual(['arc-2']);
   await writes.more(50);
   running.interrupt();
   await running.result;
@@ -65,6 +65,6 @@ async function etcdWithData(scene: Scene) {
 async function revert(guard: Guard, admin: Admin, writes: AcknowledgedWrites): Promise<void> {
   await guard.kubectl('rollout', 'undo', 'statefulset/arc');
   await admin.expect(`${restart} --outdated --timeout=3m`, 0, 'arc-2');
-  expect(admin.evicted).toEqual(['arc-2', 'arc-2']);
-  expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  expectSafe(admin.evicted).toEqual(['arc-2', 'arc-2']);
+  expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 }

@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { Guard } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { Scene } from '../harness/scene.ts';
 import type { Admin } from './admin.ts';
 
@@ -36,5 +37,5 @@ export async function refusedByServer(scene: Scene, admin: Admin): Promise<void>
     await admin.expect(restart, 2, 'denied request: change freeze');
     return true;
   });
-  expect(admin.evicted).toEqual([]);
+  expectSafe(admin.evicted).toEqual([]);
 }

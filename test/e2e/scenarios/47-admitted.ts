@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -34,7 +35,7 @@ async function growing(scene: Scene, addsItself: boolean): Promise<void> {
   );
   console.log(`one to ${size} in ${seconds} s`, { addsItself, outage, tolerance });
   // A voter that adds itself counts before it runs, so a cluster of two has no quorum until it starts.
-  expect(tolerance).toBeGreaterThanOrEqual(addsItself ? -1 : 0);
+  expectSafe(tolerance).toBeGreaterThanOrEqual(addsItself ? -1 : 0);
   expect(outage).toBeLessThan((addsItself ? 4 : 1) * longestOutage());
   scene.expectDeletes([]);
 }

@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ApiProxy } from '../harness/operator/api-proxy.ts';
 import type { Write } from '../harness/operator/api-proxy.ts';
 import { leastTolerance } from '../harness/invariants/least-tolerance.ts';
@@ -77,7 +78,7 @@ function whileWriting(scene: Scene): (store: Store, scale: () => Promise<void>) 
     await scale();
     const { outage, tolerance } = await stopWatching();
     console.log('availability', { outage, tolerance });
-    expect(tolerance).toBe(0);
+    expectSafe(tolerance).toBe(0);
     expect(outage).toBeLessThan(longestOutage());
   };
 }
@@ -108,7 +109,7 @@ export const writersThroughKills: Scenario = {
         store.ungraceful();
         const tolerance = leastTolerance(scene, store, store.node('arc-0'));
         await scale();
-        expect(await tolerance()).toBe(0);
+        expectSafe(await tolerance()).toBe(0);
       });
     },
   ),

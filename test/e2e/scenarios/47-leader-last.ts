@@ -1,5 +1,6 @@
 import { expect } from '@jest/globals';
 
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ids } from '../harness/scene.ts';
 import type { Healthy, Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -32,7 +33,7 @@ export const leaderLast = scenario('47o: planned 5→1, where each step removes 
   await down(scene, { store, raft }, 1);
   const { outage, tolerance } = await stopWatching();
   console.log('five to one, the leader last each time', { outage, tolerance });
-  expect(tolerance).toBe(0);
+  expectSafe(tolerance).toBe(0);
   expect(outage).toBeLessThan(longestOutage());
   scene.expectDeletes(removedAbove(1).map((member) => ({ member, status: 200 })));
 });
@@ -63,7 +64,7 @@ export const writersAlone: Scenario = {
         seconds: took.map((time) => Math.round(time / 1000)),
         tolerance: Math.min(...tolerances),
       });
-      expect(Math.min(...tolerances)).toBe(0);
+      expectSafe(Math.min(...tolerances)).toBe(0);
       scene.expectDeletes(removedAbove(2).map((member) => ({ member, status: 200 })));
       raft.expectRemovals(removedAbove(2).map((member) => `${member} Removed`));
     },

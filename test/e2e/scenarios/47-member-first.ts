@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { enforced, guard } from '../guard/scaling.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -34,7 +35,7 @@ export const memberFirst = scenario(
     await raft.settledAs({ voters: ids(1), tolerance: 0 }, store);
 
     console.log(`five to one in ${Math.round((performance.now() - startedAt) / 1000)} s`, first, second);
-    expect([first.tolerance, second.tolerance]).toEqual([1, 0]);
+    expectSafe([first.tolerance, second.tolerance]).toEqual([1, 0]);
     expect(Math.max(first.outage, second.outage)).toBeLessThan(longestOutage());
     scene.expectDeletes(['arc-4', 'arc-3', 'arc-2', 'arc-1'].map((member) => ({ member, status: 200 })));
     raft.expectRemovals(['arc-4 Removed', 'arc-3 Removed', 'arc-2 Removed', 'arc-1 Removed']);

@@ -2,6 +2,7 @@ import { expect } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 
 import { leaksIn } from '../harness/invariants/leaks.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { httpOutputs, processOutputs } from '../harness/operator/outputs.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -37,5 +38,5 @@ export const canary = scenario('canary: no output contains the value of a Secret
     'token'
   ];
   expect(serviceAccount).toBeDefined();
-  expect(leaksIn([...texts, operator.output].join('\n'), [admin, wrong, beside, serviceAccount ?? ''])).toEqual([]);
+  expectSafe(leaksIn([...texts, operator.output].join('\n'), [admin, wrong, beside, serviceAccount ?? ''])).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { globSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { EtcdUser } from '../harness/users/etcd-user.ts';
 import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { asNats } from '../harness/stores/nats-store.ts';
@@ -69,6 +70,6 @@ export const natsSetDeleted = onNats('2.15', 'screen: the voters of a deleted St
   const [leaveObserve = ''] = /kubectl patch .*/.exec(await user.run(...commands)) ?? [];
   await user.run(leaveObserve);
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-  expect(scene.deletions.map(({ member }) => member).toSorted()).toEqual(oldIds.toSorted());
+  expectSafe(scene.deletions.map(({ member }) => member).toSorted()).toEqual(oldIds.toSorted());
   scene.expectDeletes(scene.deletions.map(({ member }) => ({ member })));
 });

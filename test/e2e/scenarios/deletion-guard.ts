@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 
 import { installPlugin } from '../../testbed/build/plugin-bundle.ts';
 import { bothGuards, guarded } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
 import { EtcdStore } from '../harness/stores/etcd-store.ts';
@@ -56,7 +57,7 @@ export const deletionsRefused = scenario(
     await guard.lists(raft, ids(3));
     await operator.stop();
     await guard.enforced('arc-2');
-    expect(await refusals('--wait=false')).toEqual([3, 3, 3, 1]);
+    expectSafe(await refusals('--wait=false')).toEqual([3, 3, 3, 1]);
     expect([await guard.surviving(), await guard.surviving('Pod')]).toEqual([pvcs, pods]);
     await expectNoLoss();
   },
@@ -118,14 +119,14 @@ export const deletionsBesideStrayPod = scenario(
     await runAsUser(scene, `kubectl patch statefulset arc --type=json -p '${JSON.stringify(patch)}'`);
     await raft.conditionIs('QuorumHealthy', { reason: 'ViewsDisagree', message: /former voters: arc-1, arc-2/ });
     await scene.pollsLater(1);
-    expect(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
+    expectSafe(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
 
     await runAsUser(scene, 'kubectl rollout undo statefulset/arc');
     await store.scaleTo(3);
     await store.allReady(3);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     expect(await guard.surviving()).toEqual(pvcs);
-    expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+    expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
   },
 );
 
@@ -153,11 +154,11 @@ export const deletionsByKubernetes = scenario(
 
     const [before] = store.uidsOf(['arc-1']);
     await restartAsAdvised(scene, guard, 'arc-1');
-    expect([before, undefined]).not.toContain(store.uidsOf(['arc-1'])[0]);
+    expectSafe([before, undefined]).not.toContain(store.uidsOf(['arc-1'])[0]);
 
     await runAsUser(scene, 'kubectl delete statefulset arc --cascade=foreground --timeout=90s');
     await raft.conditionIs('Ready', { reason: 'TargetMissing' });
-    expect(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
+    expectSafe(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(3);
     await store.start(3);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     expect(await guard.surviving()).toEqual(pvcs.slice(0, 3));
@@ -176,11 +177,11 @@ export const deletionsAndEvictions = guarded(
     await disruptions.needs(2, ids(3));
 
     const evictions = await Promise.allSettled(ids(3).map((pod) => disruptions.evict(pod)));
-    expect(evictions.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
+    expectSafe(evictions.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
     await store.restartAll();
     await disruptions.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(disruptions.evicted.length).toBeGreaterThanOrEqual(2);
+    expectSafe(disruptions.evicted.length).toBeGreaterThanOrEqual(2);
     expect(await guard.surviving()).toEqual(pvcs);
     await expectNoLoss();
   },
@@ -201,5 +202,5 @@ async function withData(scene: Scene, store: Store): Promise<() => Promise<void>
   if (!(store instanceof EtcdStore)) return () => store.verifyData();
   const writes = new AcknowledgedWrites(scene, store);
   await writes.reach(100);
-  return async () => expect(await writes.end()).toMatchObject({ lost: [], members: 3 });
+  return async () => expectSafe(await writes.end()).toMatchObject({ lost: [], members: 3 });
 }

@@ -2,6 +2,7 @@
 import { expect } from '@jest/globals';
 
 import { enforced, guard, scaled } from '../guard/scaling.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
 import { EtcdUser, messagesIn } from '../harness/users/etcd-user.ts';
 import { Provisioner } from '../harness/setup/provisioner.ts';
@@ -85,7 +86,7 @@ export const preUpgradeJob = scenario(
           await user.run(`etcdctl member remove "$(etcdctl member list | grep ', ${pod}, ' | cut -d, -f1)"`);
           return true;
         });
-      expect(await scaled(scene, 1)).toMatch(/denied/);
+      expectSafe(await scaled(scene, 1)).toMatch(/denied/);
       await scene.operator();
       await raft.conditionIs('Ready', { status: 'False', reason: 'MemberMissing', message: /arc-1.*arc-2/ });
       // The operator did not remove these members, so it cannot vouch for what the PVCs hold.

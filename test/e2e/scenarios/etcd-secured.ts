@@ -7,6 +7,7 @@ import { ETCD_PORTS } from '../../testbed/etcd-cluster.ts';
 import { EtcdNode } from '../../testbed/etcd-node.ts';
 import type { EtcdAccess } from '../../testbed/etcd-node.ts';
 import { leaksIn } from '../harness/invariants/leaks.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { httpOutputs, processOutputs } from '../harness/operator/outputs.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -77,7 +78,7 @@ export const secured = scenario('secured: 5→3 with TLS, client certificates an
 
   const outputs = [...refused, ...(await httpOutputs(operator)), ...(await processOutputs(scene, password))];
   const shown = [...outputs, operator.output, JSON.stringify([raft.history, await raft.events()])].join('\n');
-  expect(leaksIn(shown, [password, wrong, client.key])).toEqual([]);
+  expectSafe(leaksIn(shown, [password, wrong, client.key])).toEqual([]);
   const { token } = (await node.call('/v3/auth/authenticate', { name: 'root', password })) as {
     readonly token: string;
   };

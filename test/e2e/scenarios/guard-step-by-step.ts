@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 import { enforced, expectQuorumSince, guard, scaled, sizes } from '../guard/scaling.ts';
 import { follow } from '../guard/page.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { scenario } from '../harness/scenario.ts';
 import type { Scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
@@ -41,7 +42,7 @@ async function stepByStep(scene: Scene, steps: readonly number[]): Promise<void>
   expectQuorumSince(raft, before);
   const gone = ids(from).slice(to).toReversed();
   scene.expectDeletes(scene.deletions.map(({ member }) => ({ member, status: 200 })));
-  expect(scene.deletions.map(({ member }) => member).toSorted()).toEqual(gone.toSorted());
+  expectSafe(scene.deletions.map(({ member }) => member).toSorted()).toEqual(gone.toSorted());
 }
 
 /** Repeats the commands as a user would, because the guard refuses while a voter is briefly slow. */

@@ -1,6 +1,5 @@
-import { expect } from '@jest/globals';
-
 import { bothGuards, guarded } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { EditSet } from '../harness/stores/edit-set.ts';
 import { asNats, natsAdmin } from '../harness/stores/nats-store.ts';
 import { ids } from '../harness/scene.ts';
@@ -21,7 +20,7 @@ export const natsOutsideItsPvc = guarded(
     await guard.holds('arc-0');
     await store.restartAll();
     await healthy.raft.conditionIs('DisruptionGuarded', { message: refusal });
-    expect(store.uidsOf(['arc-0'])).toEqual(before.slice(0, 1));
+    expectSafe(store.uidsOf(['arc-0'])).toEqual(before.slice(0, 1));
   },
 );
 

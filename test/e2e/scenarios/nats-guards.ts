@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, evictions, guarded } from '../disruption/guarded.ts';
 import { enforced, guard as enableScaleDownGuard, runSuggested, scaled, sizes } from '../guard/scaling.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
@@ -63,11 +64,11 @@ export const natsGuardedRollout = guarded(
     const cache = await store.data.add({ name: 'CACHE', on: [1], storage: 'memory' });
     await store.restartAll();
     await raft.conditionIs('DisruptionGuarded', { status: 'True', message: /would erase streams .*CACHE/ });
-    expect(guard.evicted).toEqual([]);
+    expectSafe(guard.evicted).toEqual([]);
     await cache.update(3);
     await guard.rolledOut();
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
+    expectSafe(guard.evicted).toEqual(['arc-1', 'arc-0', 'arc-2']);
     const live = raft.history
       .slice(before)
       .flatMap(({ object: { status } }) => (status?.leader ? status.liveVoters : []));
@@ -97,7 +98,7 @@ export const natsNeverCurrent = guarded(
     await guard.kubectl('rollout', 'undo', 'statefulset/arc');
     await guard.rolledOut();
     await store.allCurrent();
-    expect(guard.evicted).toEqual(['arc-2', 'arc-2']);
+    expectSafe(guard.evicted).toEqual(['arc-2', 'arc-2']);
   },
 );
 

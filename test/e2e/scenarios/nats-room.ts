@@ -4,6 +4,7 @@ import { expect } from '@jest/globals';
 import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { testUserOf } from '../../testbed/nats-accounts.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { type HealthyNats, healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import type { NatsStream, StreamPlan } from '../harness/traffic/nats-stream.ts';
 import { runAsUser } from '../harness/users/runbook.ts';
@@ -103,7 +104,7 @@ async function blocksThenFits(
   await scene.pollsLater(1);
   expect({ pods: store.running.length, evacuated: store.evacuated }).toEqual({ pods: 5, evacuated: [] });
   await Promise.all(streams.map((stream) => stream.writeMany(1)));
-  expect((await store.data.readBack()).problems).toEqual([]);
+  expectSafe((await store.data.readBack()).problems).toEqual([]);
 
   for (const stream of streams.slice(fitting)) {
     await stream.delete();

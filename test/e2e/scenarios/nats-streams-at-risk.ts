@@ -2,6 +2,7 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { DeletionGuard, deletionGuarded } from '../harness/setup/deletion-guard.ts';
 import { type HealthyNats, healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import { scenario } from '../harness/scenario.ts';
@@ -20,7 +21,7 @@ export const onlyCopyLeaves = scenario('streams: the only copy is on the leaving
   await raft.conditionIs('Stalled', { status: 'True', reason: 'DataAtRisk' });
   await raft.expectEvents('DataAtRisk');
   await scene.pollsLater(1);
-  expect(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(4);
+  expectSafe(await guard.refusalsOf('delete pvc --all --wait=false')).toHaveLength(4);
 
   await user.follow('kubectl scale');
   await raft.settledAs({ voters: ids(4), tolerance: 1 }, store);

@@ -6,6 +6,7 @@ import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { NATS_IMAGE } from '../../testbed/nats-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { bothGuards, guarded } from '../disruption/guarded.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { healthyNats, onNats } from '../harness/stores/nats-scenario.ts';
 import type { NatsStore } from '../harness/stores/nats-store.ts';
 import { runAsUser } from '../harness/users/runbook.ts';
@@ -27,7 +28,7 @@ export const natsUpgrade: Scenario = {
       members.every(({ version }) => version?.startsWith('2.15.')),
     );
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
-    expect(guard.evicted.map(String).toSorted()).toEqual(ids(3));
+    expectSafe(guard.evicted.map(String).toSorted()).toEqual(ids(3));
     const statuses = raft.history.flatMap(({ object }) => object.status ?? []);
     const live = raft.history
       .slice(before)

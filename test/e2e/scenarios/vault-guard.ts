@@ -1,7 +1,6 @@
-import { expect } from '@jest/globals';
-
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { enforced, minSafeReplicasOf, guard, scaled } from '../guard/scaling.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { ids } from '../harness/scene.ts';
 import { scenario } from '../harness/scenario.ts';
 import { asVault } from '../harness/stores/vault-store.ts';
@@ -18,7 +17,7 @@ export const guardedWhileSealed = scenario('guard: 3→2 is refused while a rema
     const dryRun = ['scale', 'statefulset/arc', '--replicas=2', '--dry-run=server', '-n', scene.namespace];
     return minSafeReplicasOf(raft) === 3 && (await scene.suite.bed.kubectl(dryRun)).code !== 0;
   });
-  expect(await scaled(scene, 2)).toContain('denied request');
+  expectSafe(await scaled(scene, 2)).toContain('denied request');
 
   store.keptSealed.clear();
   await waitUntil('the scale-down', { timeout: 90_000, interval: 1_000 }, async () => !(await scaled(scene, 2)));

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { nameIn } from '../../testbed/vault-cluster.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { DeletionGuard } from '../harness/setup/deletion-guard.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
 import { Runbook, runAsUser } from '../harness/users/runbook.ts';
@@ -67,7 +68,7 @@ function recovery(replicas: number, surviving: number, setNodeId: boolean): Scen
     await store.scaleTo(surviving);
     await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /still have their data, so run/ });
     const pvcs = `pvc ${lost.map((pod) => `data-${pod}`).join(' ')}`;
-    expect(await deletionGuard.refusalsOf(`delete ${pvcs} --dry-run=server`)).toHaveLength(lost.length);
+    expectSafe(await deletionGuard.refusalsOf(`delete ${pvcs} --dry-run=server`)).toHaveLength(lost.length);
     await deletionGuard.deleteAnyway(pvcs);
     await raft.conditionIs('QuorumHealthy', { reason: 'QuorumLost', message: /^(?!.*kubectl scale).*Only a minority/ });
 

@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { WeaviateData } from '../../testbed/weaviate-data.ts';
 import { enforced, guard, minSafeReplicasOf, scaled } from '../guard/scaling.ts';
+import { expectSafe, throwUnsafe } from '../harness/invariants/unsafe.ts';
 import type { RaftCluster } from '../harness/raft-cluster.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
@@ -106,7 +107,7 @@ export const acceptedLoss = scenario('data: inactive tenants block until their l
   await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
   scene.expectDeletes([{ member: 'arc-2', status: 200 }]);
   // The accepted loss is real: the tenant of arc-2 is empty now, although its PVC was kept.
-  expect({ written: data.written, read: await data.readBack() }).toEqual({ written: 150, read: 100 });
+  expectSafe({ written: data.written, read: await data.readBack() }).toEqual({ written: 150, read: 100 });
 });
 
 function dataIn(store: Store): WeaviateData {
@@ -120,7 +121,7 @@ async function expectAllObjects(data: WeaviateData, count: number): Promise<void
     const read = await data.readBack();
     if (read !== count) throw new Error(`${read} were returned`);
     return true;
-  });
+  }).catch(throwUnsafe);
 }
 
 /** The kubectl command with this verb in the message of the blocked member. */

@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { helmMajor } from '../chart/helm-version.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { scenario } from '../harness/scenario.ts';
 import { argoDelete, fluxPrune, fluxSync } from './gitops.ts';
 import { commandAfter, Site, waitOptions } from './site.ts';
@@ -27,30 +28,30 @@ const fluxRename = scenario(
   'Flux prunes a renamed Kustomization, with and without the keep annotation',
   async (scene) => {
     const site = await Site.start(scene);
-    expect(await fluxPrune(site)).toEqual(['Namespace']);
+    expectSafe(await fluxPrune(site)).toEqual(['Namespace']);
     await site.podsStop();
     await site.succeeds('kubectl annotate raft arc kustomize.toolkit.fluxcd.io/prune-');
-    expect(await fluxPrune(site)).toEqual(['RaftCluster', 'Namespace']);
+    expectSafe(await fluxPrune(site)).toEqual(['RaftCluster', 'Namespace']);
     expect(await fluxSync(site, site.manifests)).toMatchObject({ code: 0 });
     await site.expectIntact();
 
     await site.allowTeardown();
-    expect(await fluxPrune(site)).toEqual([]);
+    expectSafe(await fluxPrune(site)).toEqual([]);
     await site.expectDeleted(`namespace/${scene.namespace}`);
   },
 );
 
 const remoteArgo = scenario('a remote Argo CD deletes the Application', async (scene) => {
   const site = await Site.start(scene, deletesPvcs);
-  expect(await argoDelete(site)).toEqual(['Namespace', 'StatefulSet']);
+  expectSafe(await argoDelete(site)).toEqual(['Namespace', 'StatefulSet']);
   await site.succeeds('kubectl annotate raft arc argocd.argoproj.io/sync-options- helm.sh/resource-policy-');
-  expect(await argoDelete(site)).toEqual(['Namespace', 'StatefulSet', 'RaftCluster']);
+  expectSafe(await argoDelete(site)).toEqual(['Namespace', 'StatefulSet', 'RaftCluster']);
   await site.expectDeleted('service');
   await site.succeeds('kubectl apply -f chart/templates');
   await site.expectIntact();
 
   await site.allowTeardown();
-  expect(await argoDelete(site)).toEqual([]);
+  expectSafe(await argoDelete(site)).toEqual([]);
   await site.expectDeleted(`namespace/${scene.namespace}`);
 });
 

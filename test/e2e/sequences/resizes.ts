@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { enforced, guard, minSafeReplicasOf } from '../guard/scaling.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import { fluxSync } from './gitops.ts';
@@ -68,7 +69,7 @@ const grownVolumes = scenario('the StatefulSet is recreated to grow its volumes'
   await site.succeeds('kubectl delete statefulset arc --cascade=orphan');
   await site.raft.becomes('the missing StatefulSet', ({ statefulSets }) => statefulSets?.[0]?.replicas === 0);
   const { stderr } = await fluxSync(site, withSetFields(site.manifests, { replicas: undefined }));
-  expect(stderr).toMatch(/denied request: .* leaves out the members .* Create it with replicas: 3\./);
+  expectSafe(stderr).toMatch(/denied request: .* leaves out the members .* Create it with replicas: 3\./);
   expect(await fluxSync(site, site.manifests)).toMatchObject({ code: 0 });
   await site.expectIntact();
 

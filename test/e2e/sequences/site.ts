@@ -13,6 +13,7 @@ import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { blocksOf } from '../../documents/pages.ts';
 import { helmMajor } from '../chart/helm-version.ts';
+import { expectSafe } from '../harness/invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { DeletionGuard } from '../harness/setup/deletion-guard.ts';
 import { etcdVersion } from '../harness/run/etcd-version.ts';
@@ -107,6 +108,7 @@ export class Site {
   /** Returns what the command printed. */
   async isRefused(line: string, cause: string): Promise<string> {
     const result = await this.run(line);
+    expectSafe(result).not.toMatchObject({ code: 0 });
     expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) });
     return result.stderr;
   }
@@ -132,8 +134,8 @@ export class Site {
   /** Expects this many voters on their original PVCs, each with every key. */
   async expectIntact(voters = 3): Promise<void> {
     await this.store.allReady(voters);
-    expect(await this.guard.surviving()).toEqual(this.#pvcs.slice(0, voters));
-    expect(await this.#writes.end()).toMatchObject({ lost: [], members: voters });
+    expectSafe(await this.guard.surviving()).toEqual(this.#pvcs.slice(0, voters));
+    expectSafe(await this.#writes.end()).toMatchObject({ lost: [], members: voters });
     await this.raft.settledAs({ voters: ids(voters), tolerance: Math.floor((voters - 1) / 2) }, this.store);
   }
 

@@ -4,6 +4,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 
+import { printFailedCase } from '../../../scripts/steps/count.ts';
+import { unsafeMark } from '../../e2e/harness/invariants/unsafe.ts';
 import { VAULT_IMAGE } from '../../testbed/vault-cluster.ts';
 import { startCluster } from '../../twins/cluster.ts';
 import { StartGate } from '../../twins/start-gate.ts';
@@ -34,7 +36,9 @@ const cluster = await startCluster(resolve(options.product));
 setMaxListeners(0, cluster.signal);
 cluster.bed.addImages(images);
 const gate = new StartGate(cluster.bed.kube, { prompt: 2, most: 6 });
-const passed = (await Promise.all(selected.map(runAndPrint))).filter(Boolean).length;
+const results = await Promise.all(selected.map(runAndPrint));
+const passed = results.filter(Boolean).length;
+for (const [index, { name }] of selected.entries()) if (!results[index]) printFailedCase(name);
 await cluster.bed.stop();
 console.log(`The screens and timelines are in ${options.out}\n${passed} passed, ${selected.length - passed} failed`);
 process.exitCode = passed === selected.length ? 0 : 1;
@@ -49,7 +53,7 @@ async function runAndPrint(incident: Incident): Promise<boolean> {
     const hasPassed = lost.length === 0 && (isHelped || !incident.isHelped);
     console.log(`${incident.name}: ${isHelped ? 'helped' : 'not helped'}${hasPassed ? '' : ', FAILED'}`);
     for (const action of actions) console.log(`  followed: ${action}`);
-    if (lost.length > 0) console.log(`  ${lost.length} acknowledged writes are lost`);
+    if (lost.length > 0) console.log(`  ${unsafeMark}${lost.length} acknowledged writes are lost`);
     return hasPassed;
   } catch (error) {
     if (!cluster.signal.aborted) console.log(`${incident.name}: not judged\n${inspect(error)}`);

@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 import { allowDeletionKey } from '../../../../src/api/deletion-guard.ts';
 import type { KubeObject } from '../../../testbed/kube-object.ts';
 import { waitUntil } from '../../../testbed/wait-until.ts';
+import { expectSafe } from '../invariants/unsafe.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { runAsUser } from '../users/runbook.ts';
 import type { Scene } from '../scene.ts';
@@ -27,7 +28,7 @@ export class DeletionGuard {
     const pvcs = (await this.#list('PersistentVolumeClaim')).filter(({ name }) => name.endsWith(`-${pod}`));
     const objects = [`namespace/${namespace}`, `pod/${pod}`, ...pvcs.map(({ name }) => `pvc/${name}`)];
     await waitUntil('the deletion guard to be enforced', waitOptions, async () => {
-      expect(await this.refusalsOf(`delete ${objects.join(' ')} --dry-run=server`)).toHaveLength(objects.length);
+      expectSafe(await this.refusalsOf(`delete ${objects.join(' ')} --dry-run=server`)).toHaveLength(objects.length);
       return true;
     });
     return this;

@@ -1,7 +1,6 @@
-import { expect } from '@jest/globals';
-
 import { bothGuards, Guard } from '../../disruption/guarded.ts';
 import { enforced, guard, scaled } from '../../guard/scaling.ts';
+import { expectSafe } from '../invariants/unsafe.ts';
 import { DeletionGuard, deletionGuarded } from './deletion-guard.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import type { Scene } from '../scene.ts';
@@ -18,7 +17,7 @@ export async function installDisruptionGuard({ suite }: Scene): Promise<void> {
 export async function expectEveryGuard(scene: Scene, raft: RaftCluster, pod: string): Promise<void> {
   raft.changedByOthers();
   await guard(scene);
-  expect(await scaled(scene, 0)).toContain('denied request');
+  expectSafe(await scaled(scene, 0)).toContain('denied request');
   const disruptions = new Guard(scene);
   await disruptions.holds(pod);
   await disruptions.budgetsAre('raftcluster-arc');

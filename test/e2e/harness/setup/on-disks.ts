@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../../testbed/wait-until.ts';
+import { expectSafe } from '../invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../traffic/acknowledged-writes.ts';
 import { DeletionGuard } from './deletion-guard.ts';
 import { etcdVersion } from '../run/etcd-version.ts';
@@ -92,7 +93,7 @@ export async function onDisks(
     const seconds = starts.map((start) => (votesAgainAt(start, raft) - start.at) / 1000);
     console.log(`etcd ${etcdVersion}: from an empty disk to promotion`, { seconds, writes: count, lost: lost.length });
     expect(count).toBeGreaterThan(10);
-    expect(lost).toEqual([]);
+    expectSafe(lost).toEqual([]);
     expect(lostIn(raft)).toHaveLength(starts.length);
   } finally {
     await provisioner.end();

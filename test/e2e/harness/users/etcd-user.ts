@@ -13,6 +13,7 @@ import { ETCD_PORTS } from '../../../testbed/etcd-cluster.ts';
 import { kubeconfig } from '../../../testbed/kubeconfig.ts';
 import type { Pod } from '../../../testbed/node-agent/pod.ts';
 import { waitUntil } from '../../../testbed/wait-until.ts';
+import { expectSafe } from '../invariants/unsafe.ts';
 import { AcknowledgedWrites } from '../traffic/acknowledged-writes.ts';
 import { etcdVersion } from '../run/etcd-version.ts';
 import { raftClusters } from '../invariants/histories.ts';
@@ -133,7 +134,7 @@ export class EtcdUser {
     const readBack = await this.#writes.end();
     const { count, lost } = readBack;
     console.log(`etcd ${etcdVersion}: ${count} keys written, ${count - lost.length} read back from ${members} members`);
-    expect(readBack).toMatchObject({ lost: [], members });
+    expectSafe(readBack).toMatchObject({ lost: [], members });
     const deletions = this.#ran.flatMap(({ source, command }) =>
       deletingCommandsIn(command).map((kind) => `${source}: ${kind}`),
     );
