@@ -2,6 +2,8 @@
 export class Addresses {
   /** Whether freed addresses are reused first, so that a client with a stale address reaches a different pod. */
   reuses = false;
+  /** The first two bytes of later addresses. */
+  prefix = '10.244';
   readonly #free: string[] = [];
   #count = 0;
 
@@ -9,7 +11,7 @@ export class Addresses {
     const free = this.reuses ? this.#free.shift() : undefined;
     if (free !== undefined) return free;
     this.#count += 1;
-    return `10.244.${this.#count >> 8}.${this.#count & 255}`;
+    return `${this.prefix}.${this.#count >> 8}.${this.#count & 255}`;
   }
 
   give(address: string): void {
