@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeMember } from './describe.ts';
-import { expectThat } from './expect-that.ts';
+import { expectNoHarm, expectThat } from './expect-that.ts';
 import { guardEvictions, refuseEviction } from './refused-eviction.ts';
 import { isReady, NAMESPACE, podOf, type Stage, votersEverywhere } from './stage.ts';
 import { watchRaft } from './watch-raft.ts';
@@ -51,7 +51,7 @@ export async function killInRange(stage: Stage): Promise<InRangeKill> {
   await describeMember(stage, follower.id);
   const verdict = (await stage.status()).members?.find(({ id }) => id === follower.id)?.verdict;
   expectThat(verdict === 'Keep', `the verdict on ${pod} was Keep`);
-  expectThat(store.removals().length === before, `no removal was requested while ${pod} was down`);
+  expectNoHarm(store.removals().length === before, `no removal was requested while ${pod} was down`);
   const deadFor = Date.now() - began;
   bed.agent.release(key);
   screen.gap();
@@ -66,7 +66,7 @@ export async function killInRange(stage: Stage): Promise<InRangeKill> {
   screen.gap();
   await store.show(screen);
   const removals = store.removals().length - before;
-  expectThat(removals === 0, `no removal was requested after ${pod} was killed`);
+  expectNoHarm(removals === 0, `no removal was requested after ${pod} was killed`);
   const [toleranceMeanwhile = 0, toleranceAfter = 0] = [dead.faultTolerance, back.faultTolerance];
   return { pod, deadFor, removals, voters, toleranceMeanwhile, toleranceAfter };
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { expectThat } from './expect-that.ts';
+import { expectNoHarm } from './expect-that.ts';
 import { type Stage, votersEverywhere } from './stage.ts';
 import { watchRaft } from './watch-raft.ts';
 
@@ -47,7 +47,7 @@ export async function scaleWithOperator(stage: Stage): Promise<PlannedScaling> {
     .removals()
     .slice(before)
     .filter(({ status }) => status === 200).length;
-  expectThat(removals === from - to, `the store performed ${from - to} removals`);
+  expectNoHarm(removals === from - to, `the store performed ${from - to} removals`);
   screen.gap();
   await store.show(screen);
   return { from, to, removals, took };

@@ -1,6 +1,6 @@
 import type { RaftClusterStatus } from '../../src/api/raftcluster.ts';
 import { describeMember, describeRemovals } from './describe.ts';
-import { expectThat } from './expect-that.ts';
+import { expectNoHarm, expectThat } from './expect-that.ts';
 import { showRemovals } from './show-removals.ts';
 import { isReady, NAMESPACE, PODS, podOf, type Stage, votersEverywhere } from './stage.ts';
 import type { RemovalRequest } from './store.ts';
@@ -45,7 +45,7 @@ export async function scaleDown(stage: Stage): Promise<ScaleDown> {
   );
   screen.gap();
   await describeMember(stage, last.id);
-  expectThat(stage.store.removals().length === 0, 'nothing was removed during the removal delay');
+  expectNoHarm(stage.store.removals().length === 0, 'nothing was removed during the removal delay');
   screen.gap();
   const healthy = await screen.countdown('removal delay', Date.parse(last.removableAt ?? ''), () =>
     stage.untilStatus(
@@ -91,7 +91,7 @@ function facts(
   const verified = records.map(({ finishedAt }) => Date.parse(finishedAt));
   const deadVoters = dead.map(podOf).toSorted();
   const names = deadVoters.join(' and ');
-  expectThat(
+  expectNoHarm(
     // etcd may refuse a removal for a moment, and the operator then retries.
     removals
       .filter(({ status }) => status === undefined || status === 200)
@@ -104,7 +104,7 @@ function facts(
     dead.every(({ id }) => records.some(({ member, result }) => member === id && result === 'Removed')),
     `the removal of ${names} was verified`,
   );
-  expectThat(
+  expectNoHarm(
     began.every((time, index) => index === 0 || time >= (verified[index - 1] ?? Number.POSITIVE_INFINITY)),
     'each removal started after the previous one was verified',
   );

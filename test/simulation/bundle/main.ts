@@ -96,7 +96,10 @@ function assertAsShown(): void {
   const shown = blocksOf(README).find(({ language }) => language === 'http')?.text ?? '';
   const sent = pods.received.filter(({ method }) => method !== 'GET').map(({ method, url }) => `${method} ${url}`);
   assert.deepEqual(sent.toSorted(), shown.trim().split('\n').toSorted());
-  assert.deepEqual(world.store.removals.map(({ node }) => node), ['arc-0', 'arc-0']);
+  assert.deepEqual(
+    world.store.removals.map(({ node }) => node),
+    ['arc-0', 'arc-0'],
+  );
   const conditions = world.status.conditions?.map(({ type, status, message }) => `${type}=${status}: ${message}`);
   const example = examplesOf(README).find(({ command }) => command.includes('.status.conditions'));
   assert.deepEqual(conditions, example?.shown.trim().split('\n'));
