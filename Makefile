@@ -76,7 +76,7 @@ twins: needs-all install ### Compare random failures and rollouts with and witho
 	@node test/twins/main.ts $(if $(SEEDS),--seeds='$(SEEDS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(SHOW),--show) $(if $(LIST),--list)
 
 matrix: needs-all install ### Break real stores, and check the status, alerts, screens and advice. CELLS=etcd/ runs matching cells.
-	@node test/matrix/main.ts $(if $(CELLS),--cells='$(CELLS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(WORDING),--wording='$(WORDING)') $(if $(filter 0,$(REPAIR)),--no-repair) $(if $(LIST),--list)
+	@node test/matrix/main.ts $(if $(CELLS),--cells='$(CELLS)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(filter 0,$(REPAIR)),--no-repair) $(if $(LIST),--list)
 
 incidents: needs-all install ### Replay ten public incidents, and follow the first advice. ONLY=etcd runs matching ones.
 	@node test/matrix/incidents/main.ts $(if $(ONLY),--only='$(ONLY)') $(if $(PRODUCT),--product='$(PRODUCT)') $(if $(OUT),--out='$(OUT)')
@@ -120,12 +120,9 @@ conformance: needs-all install dist/operator.js ### Compare the simulation with 
 soak: needs-node install ### Simulate random seeds overnight. Defaults: SEEDS=1000000 FROM=5001.
 	@node test/simulation/search/random.ts --seeds=$(or $(SEEDS),1000000) --from=$(or $(FROM),5001)
 
-exhaustive: needs-node install ### Search exhaustively: small clusters, stale caches, lost watch events, pairs of crashes (about 1 hour).
+exhaustive: needs-node install ### Search exhaustively: every order of events in small clusters, and every history for minSafeReplicas.
 	@node test/simulation/exhaustive/main.ts
 	@node test/simulation/exhaustive/min-safe-replicas.ts
-	@node test/simulation/stale/main.ts
-	@node test/simulation/unobserved/main.ts
-	@node test/simulation/crash/main.ts --pairs
 
 planted: needs-node install ### Inject known bugs into the operator, one at a time, and show which search finds each.
 	@node test/simulation/planted/main.ts

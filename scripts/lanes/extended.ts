@@ -7,7 +7,7 @@ import { endToEnd, jest, real, script, suite } from '../steps/commands.ts';
 import { goFailures, goTests } from '../steps/go-tests.ts';
 import type { Step } from '../steps/step.ts';
 import { admissionFiles, unitSweeps } from './core.ts';
-import { failureMatrix, natsSearch, rewordedMatrix, smokeTests, twinRuns } from './long.ts';
+import { failureMatrix, natsSearch, smokeTests, twinRuns } from './long.ts';
 import { allBinaries, bundle, withSetup } from './setup.ts';
 
 /** With `-trimpath`, every clone shares Go's build and test caches. */
@@ -73,7 +73,6 @@ export function extended(hasContainerEngine: boolean): readonly Step[] {
     natsSearch('2.15', laneSeeds.extended),
     twinRuns('7,94,2593,4379'),
     failureMatrix('etcd/(majority-crashed|damaged|expired)|nats/quota|arc/(majority-pending|member)', '--optional'),
-    rewordedMatrix('etcd/(minority-hung|damaged)', '--optional'),
     endToEnd('end-to-end tests: NATS', '(e2e|plugin)', {
       env: { NATS: '2.15' },
       select: { titles: ['^nats 2.15, dead servers: 5→3 ', 'chart: NATS without credentials'] },

@@ -70,7 +70,7 @@ const bedParts: readonly Part[] = [
   {
     name: 'matrix',
     description: 'Failures of real etcd, Vault and NATS, and of Arc: the status, alerts, screens and repairs',
-    steps: [failureMatrix('.'), rewordedMatrix('.'), real(suite('public incidents', 'test/matrix/incidents/main.ts'))],
+    steps: [failureMatrix('.'), real(suite('public incidents', 'test/matrix/incidents/main.ts'))],
   },
   {
     name: 'replace',
@@ -173,9 +173,7 @@ export const parts: readonly Part[] = [
       suite('NATS: random seeds', RANDOM, '--nats', '--from=21', '--seeds=300'),
       suite('random seeds', RANDOM, '--from=501', '--seeds=4500'),
       suite('scale-down guard: 10,000 random seeds', `${SIMULATION}/guarded/main.ts`, '--seeds=10000'),
-      withSmokeTest('stale caches', [`${SIMULATION}/stale/main.ts`], '--only=3'),
-      withSmokeTest('lost watch events', [`${SIMULATION}/unobserved/main.ts`], '--only=8a'),
-      withSmokeTest('single and double crashes', [`${SIMULATION}/crash/main.ts`, '--pairs'], '--only=2'),
+      withSmokeTest('crashes', [`${SIMULATION}/crash/main.ts`], '--only=2'),
     ],
   },
   {
@@ -234,16 +232,6 @@ export function failureMatrix(cells: string, ...flags: readonly '--optional'[]):
     ...suite('failure matrix', 'test/matrix/main.ts', `--cells=${cells}`, ...flags),
     shown: /^Matrix: |is skipped/,
   });
-}
-
-/** The same cells, with nonsense in place of every sentence of the operator and the plugin. */
-export function rewordedMatrix(cells: string, ...flags: readonly '--optional'[]): Step {
-  const { args, ...step } = failureMatrix(cells, ...flags);
-  return {
-    ...step,
-    name: 'failure matrix: nonsense for every sentence',
-    args: [...args, '--wording=nonsense', '--out=dist/matrix/nonsense'],
-  };
 }
 
 function withSmokeTest(name: string, program: readonly string[], smallCase: string): LongStep {

@@ -21,11 +21,11 @@ const root = join(import.meta.dirname, '../..');
 /** Helpers of `plugin.ts` that are one folder higher up to version 0.4.0. */
 const movedHelpers = ['test/cli/fakes/fake-cluster.ts', 'test/cli/report/screen.ts'];
 
-/** A copy of `product` with nonsense in place of every sentence of `src`. The caller deletes it. */
-export function rewordedCheckout(product = root): string {
-  const folder = emptyCheckout(product);
+/** A copy of the product with nonsense in place of every sentence of `src`. The caller deletes it. */
+export function rewordedCheckout(): string {
+  const folder = emptyCheckout();
   for (const part of ['src', 'scripts', 'config', 'crds', 'package.json', 'package-lock.json'])
-    cpSync(join(product, part), join(folder, part), { recursive: true });
+    cpSync(join(root, part), join(folder, part), { recursive: true });
   for (const path of globSync('src/**/*.ts', { cwd: folder, exclude: [builders] }))
     writeFileSync(join(folder, path), reworded(path, readFileSync(join(folder, path), 'utf8')));
   return folder;
@@ -33,7 +33,7 @@ export function rewordedCheckout(product = root): string {
 
 /** The source and the tests of `commit`. The caller deletes them. */
 export function releasedCheckout(commit: string): string {
-  const folder = emptyCheckout(root);
+  const folder = emptyCheckout();
   const archive = join(folder, 'source.tar');
   execFileSync('git', ['archive', '--output', archive, commit, 'src', 'test', 'package.json'], { cwd: root });
   execFileSync('tar', ['-xf', archive, '-C', folder]);
@@ -49,8 +49,8 @@ export function addTests(checkout: string, ...folders: readonly string[]): void 
   for (const folder of folders) cpSync(join(root, 'test', folder), join(checkout, 'test', folder), { recursive: true });
 }
 
-function emptyCheckout(product: string): string {
+function emptyCheckout(): string {
   const folder = mkdtempSync(join(tmpdir(), 'checkout-'));
-  symlinkSync(join(product, 'node_modules'), join(folder, 'node_modules'));
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
   return folder;
 }

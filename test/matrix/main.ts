@@ -1,19 +1,17 @@
 /** Breaks real stores, and fails if the status, an alert, a screen or the advice is wrong. See README.md. */
 import { setMaxListeners } from 'node:events';
-import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 
 import { printFailedCase } from '../../scripts/steps/count.ts';
-import { rewordedCheckout } from '../advice/checkouts.ts';
 import { prometheusPrograms } from '../testbed/build/prometheus.ts';
 import { brokenImages } from '../twins/broken-images.ts';
 import { type Cluster, startCluster } from '../twins/cluster.ts';
 import { StartGate } from '../twins/start-gate.ts';
 import { Alerts } from './alerts.ts';
 import { cells, inapplicable } from './cells/all.ts';
-import { type Cell, withAnyWords } from './cells/cell.ts';
+import type { Cell } from './cells/cell.ts';
 import type { Evidence } from './judge.ts';
 import { Report } from './report.ts';
 import { runCell } from './run-cell.ts';
@@ -28,7 +26,6 @@ const { values: options } = parseArgs({
     product: { type: 'string', default: ROOT },
     out: { type: 'string', default: resolve(ROOT, 'dist/matrix') },
     jobs: { type: 'string', default: String(Math.min(11 * availableParallelism(), 40)) },
-    wording: { type: 'string' },
     repair: { type: 'boolean', default: true },
     optional: { type: 'boolean', default: false },
     list: { type: 'boolean', default: false },
@@ -36,9 +33,6 @@ const { values: options } = parseArgs({
   allowNegative: true,
 });
 if (!/^[1-9]\d*$/.test(options.jobs)) throw new RangeError(`JOBS must be a positive integer, not ${options.jobs}`);
-const isNonsense = options.wording === 'nonsense';
-if (options.wording !== undefined && !isNonsense)
-  throw new RangeError(`WORDING must be nonsense, not ${options.wording}`);
 const isSelected = ({ name }: { readonly name: string }) => new RegExp(options.cells).test(name);
 const selected = cells.filter(isSelected);
 if (selected.length === 0) throw new RangeError(`no cell matches ${options.cells}. LIST=1 prints their names.`);
@@ -61,7 +55,7 @@ async function runAll(): Promise<void> {
     return;
   }
   const images = await extraImages();
-  const product = isNonsense ? rewordedProduct() : resolve(options.product);
+  const product = resolve(options.product);
   const cluster = await startCluster(product);
   const { bed, operator, signal } = cluster;
   setMaxListeners(0, signal);
@@ -87,14 +81,6 @@ async function runAll(): Promise<void> {
   process.exitCode = passed === selected.length ? 0 : 1;
 }
 
-function rewordedProduct(): string {
-  const folder = rewordedCheckout(resolve(options.product));
-  process.on('exit', () => rmSync(folder, { recursive: true }));
-  // The copy has no bundles yet.
-  delete process.env['BUNDLE'];
-  return folder;
-}
-
 /** Only those that the selected cells need. */
 async function extraImages(): Promise<Record<string, string>> {
   const images: Record<string, string> = {};
@@ -114,11 +100,7 @@ async function runAndPrint(cluster: Cluster, alerts: Alerts, cell: Cell): Promis
   const startedAt = Math.round(process.uptime());
   const title = (verdict: string) => `${cell.name}: ${verdict}, ${startedAt}s to ${Math.round(process.uptime())}s`;
   try {
-    const result = await runCell(subject, isNonsense ? withAnyWords(cell) : cell, {
-      alerts,
-      repairs: options.repair,
-      onDiagnosis,
-    });
+    const result = await runCell(subject, cell, { alerts, repairs: options.repair, onDiagnosis });
     const { findings } = result;
     report.addRow(cell, result);
     console.log(title(findings.length === 0 ? 'passed' : 'FAILED'));

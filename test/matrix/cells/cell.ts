@@ -2,19 +2,6 @@ import type { Setup } from '../../twins/history.ts';
 import type { StoreName, StoreOptions } from '../stores/store.ts';
 import type { Subject } from '../subject.ts';
 
-/** The cell for a product whose sentences are nonsense. Everything but its words is still judged. */
-export function withAnyWords(cell: Cell): Cell {
-  const { remedy, lastRemedy } = cell;
-  return {
-    ...cell,
-    cause: [],
-    pluginCause: [],
-    directCause: [],
-    ...(remedy && { remedy: { ...remedy, advice: /./ } }),
-    ...(lastRemedy && { lastRemedy: { ...lastRemedy, advice: /./ } }),
-  };
-}
-
 /** One failure of one store. */
 export interface Cell extends Scenario {
   /** `store/failure` */

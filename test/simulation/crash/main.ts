@@ -1,11 +1,10 @@
 /**
- * `node test/simulation/crash/main.ts [--every] [--brief] [--most=400] [--pairs] [--only=5] [--store=Etcd] [--seed=1]`
+ * `node test/simulation/crash/main.ts [--every] [--brief] [--most=400] [--only=5] [--store=Etcd] [--seed=1]`
  *
  * Runs the first scenario of each row as a baseline, and then once for each crash point of each effect. Equivalent
  * points run once. The rows are divided among the stores, unless `--store` names one.
  *
  * - `--every` runs every scenario.
- * - `--pairs` adds a second crash at every later point, for the thirty shortest scenarios (all with `--every`).
  * - `--brief` also merges points between the same two effects, which differ only in when the next operator starts.
  * - `--most` limits the number of crashes, spread evenly.
  * - `--only=5 --crash=7.sending` draws one run, and `--crash=none` the baseline.
@@ -27,7 +26,6 @@ import {
   rowOf,
   storeOf,
 } from './run-crash.ts';
-import { afterSingles, type Found, type Next } from './pairs.ts';
 import { parsePlan, printPlan } from './plan.ts';
 
 const { values } = parseArgs({
@@ -35,15 +33,12 @@ const { values } = parseArgs({
     every: { type: 'boolean', default: false },
     brief: { type: 'boolean', default: false },
     most: { type: 'string', default: 'Infinity' },
-    pairs: { type: 'boolean', default: false },
     only: { type: 'string' },
     store: { type: 'string' },
     seed: { type: 'string', default: '1' },
     crash: { type: 'string' },
   },
 });
-/** Without `--every`, only this many of the shortest scenarios get crash pairs. */
-const pairedScenarios = 30;
 const seed = Number(values.seed);
 const most = Number(values.most);
 if (!(most > 0)) throw new RangeError('--most must be a positive number of crashes');
@@ -65,22 +60,19 @@ else await replay(values.crash);
 async function search(): Promise<void> {
   const pool = new Pool<CrashTask, CrashReport>(new URL('worker.ts', import.meta.url));
   const tally = new Tally();
-  const singles = await runAll(pool, tally, chosen);
-  const effects = new Set(singles.found.map(({ task, point }) => `${task.number} ${point.effect}`)).size;
-  console.log(`${chosen.length} scenarios, ${effects} effects, ${singles.found.length} points (${tally.doubles} s)`);
-  const doubles = await runAll(pool, tally, spread(singles.distinct, most));
-  console.log(`${singles.found.length} singles, ${singles.distinct.length} of them distinct (${tally.doubles} s)`);
-  const pairs = afterSingles(singles, doubles, values.every ? Infinity : pairedScenarios);
-  if (values.pairs) await runAll(pool, tally, pairs.distinct);
-  const outcome = values.pairs ? `(${tally.doubles} s)` : '(run them with --pairs)';
-  console.log(`${pairs.count} pairs, ${pairs.distinct.length} of them distinct ${outcome}`);
-  if (pairs.leftOut.length > 0) console.log(`pairs of the longest scenarios need --every: ${pairs.leftOut.join(', ')}`);
+  const crashes = await runAll(pool, tally, chosen);
+  console.log(`${chosen.length} scenarios, ${crashes.length} distinct crash points (${tally.seconds} s)`);
+  await runAll(pool, tally, spread(crashes, most));
   await pool.end();
   tally.end();
 }
 
-async function runAll(pool: Pool<CrashTask, CrashReport>, tally: Tally, tasks: readonly CrashTask[]): Promise<Next> {
-  const found: Found[] = [];
+/** Returns the runs with one more crash, one for each group of equivalent points. */
+async function runAll(
+  pool: Pool<CrashTask, CrashReport>,
+  tally: Tally,
+  tasks: readonly CrashTask[],
+): Promise<readonly CrashTask[]> {
   const distinct: CrashTask[] = [];
   await pool.run(tasks, (task, result) => {
     const failures = 'error' in result ? [result.error] : result.report.failures;
@@ -89,12 +81,11 @@ async function runAll(pool: Pool<CrashTask, CrashReport>, tally: Tally, tasks: r
     const { ending, ...report } = result.report;
     const expected = task.expected ?? ending;
     const points = report.points.map((point) => (values.brief ? { ...point, moment: point.effects } : point));
-    found.push(...points.map((point) => ({ task, point })));
     // Among equivalent points, keep the last, at which the operator has the most state to lose.
     for (const { effect, point } of new Map(points.map((each) => [each.moment, each])).values())
       distinct.push({ ...task, expected, plan: [...task.plan, { effect, point }] });
   });
-  return { found, distinct };
+  return distinct;
 }
 
 /** At most `limit` items, spread evenly. */

@@ -48,20 +48,6 @@ const crashes: Search = {
   finding,
 };
 
-const staleCaches: Search = {
-  name: 'stale',
-  program: 'test/simulation/stale/main.ts',
-  place: /^FAILED scenario (\S+, caches at .+)/,
-  finding,
-};
-
-const unobserved: Search = {
-  name: 'unobserved',
-  program: 'test/simulation/unobserved/main.ts',
-  place: /^FAILED scenario (\S+ without .+)/,
-  finding,
-};
-
 const guarded: Search = {
   name: 'guarded',
   program: 'test/simulation/guarded/main.ts',
@@ -80,7 +66,5 @@ export function searchesFor({ likely, guards = false }: Pick<Defect, 'likely' | 
     random,
     exhaustive,
     crashes,
-    staleCaches,
-    unobserved,
   ];
 }

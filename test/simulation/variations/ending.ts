@@ -12,12 +12,6 @@ export interface Ending extends End {
 }
 
 /**
- * `equal`: the same removals as the baseline. `atMost`: possibly fewer, because an operator that misses part of a
- * scale-down and scale-up need not act on it.
- */
-export type Removals = 'equal' | 'atMost';
-
-/**
  * Scenarios in which users scale back up, or delete the RaftCluster, while a removal is in flight. Which members are
  * removed then depends on the operator's speed, so only the reported removals are checked against what happened.
  */
@@ -28,19 +22,13 @@ export function endingOf({ end }: Scenario, stage: Stage): Ending {
 }
 
 /** Describes each difference from the baseline. */
-export function differences(
-  { number }: Scenario,
-  expected: Ending,
-  shown: Ending,
-  removals: Removals,
-): readonly string[] {
+export function differences({ number }: Scenario, expected: Ending, shown: Ending): readonly string[] {
   const { removed, departures, ...state } = expected;
   const differing = Object.entries(state).flatMap(([part, was]) => compare(part, was, Reflect.get(shown, part)));
-  const times = { removed, departures };
-  const counted = Object.entries(times).flatMap(([part, was]) => {
-    const is = shown[part as keyof typeof times];
-    return removals === 'atMost' && isAtMost(is, was) ? [] : compare(part, was, is);
-  });
+  const counted = [
+    ...compare('removed', removed, shown.removed),
+    ...compare('departures', departures, shown.departures),
+  ];
   const overreported = isAtMost(shown.removed, shown.departures)
     ? []
     : ['the status reports more removals than happened'];

@@ -2,7 +2,7 @@ import { runScenario } from '../scenarios/run-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import type { Stage } from '../scenarios/stage.ts';
 import type { StoreType } from '../world/world.ts';
-import { differences, type Ending, endingOf, type Removals } from './ending.ts';
+import { differences, type Ending, endingOf } from './ending.ts';
 
 /** Long enough for a five-minute backoff and the retry. Milliseconds. */
 const convergenceTimeout = 15 * 60_000;
@@ -28,8 +28,6 @@ export interface VariedOptions {
   readonly isInjected?: () => boolean;
   /** The baseline's final state. If undefined, this run is the baseline, and all the scenario's assertions apply. */
   readonly expected?: Ending | undefined;
-  /** How the removals must compare with the baseline's. Default: `equal`. */
-  readonly removals?: Removals;
 }
 
 /**
@@ -37,7 +35,7 @@ export interface VariedOptions {
  */
 export async function runVaried(
   scenario: Scenario,
-  { seed, store, prepare, isInjected = () => true, expected, removals = 'equal' }: VariedOptions,
+  { seed, store, prepare, isInjected = () => true, expected }: VariedOptions,
 ): Promise<Varied> {
   const { stage, failures } = await runScenario(scenario, {
     seed,
@@ -48,7 +46,7 @@ export async function runVaried(
   const { world, oracles } = stage;
   const known = oracles.violations.length;
   const differing = (): readonly string[] =>
-    expected ? differences(scenario, expected, endingOf(scenario, stage), removals) : [];
+    expected ? differences(scenario, expected, endingOf(scenario, stage)) : [];
   if (expected !== undefined) {
     await world.until(() => oracles.isBroken || isInjected(), convergenceTimeout);
     const isOver = (): boolean => oracles.isBroken || differing().length === 0;

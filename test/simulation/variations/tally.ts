@@ -19,10 +19,10 @@ export class Tally {
     }
     if (performance.now() - this.#printedAt < interval) return;
     this.#printedAt = performance.now();
-    console.log(`${this.#passed + this.#failed} runs after ${this.doubles} s, ${this.#failed} failed`);
+    console.log(`${this.#passed + this.#failed} runs after ${this.seconds} s, ${this.#failed} failed`);
   }
 
-  get doubles(): string {
+  get seconds(): string {
     return ((performance.now() - this.#startedAt) / 1000).toFixed(0);
   }
 
