@@ -3,6 +3,7 @@ import type { AnyObject, ClusterObject } from '../kubernetes/storage/objects-of.
 import { runScenario } from '../scenarios/run-scenario.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import type { Stage } from '../scenarios/stage.ts';
+import type { StoreType } from '../world/world.ts';
 
 /** Everything that the operator reported in one run of a scenario. */
 export interface Recording {
@@ -40,11 +41,12 @@ export interface LogLine {
 }
 
 /** Runs a scenario with a fixed seed. */
-export async function record(scenario: Scenario): Promise<Recording> {
+export async function record(scenario: Scenario, store: StoreType): Promise<Recording> {
   const writes = new Map<string, { readonly object: ClusterObject; readonly at: number }[]>();
   const created: RecordedEvent[] = [];
   const { stage, failures } = await runScenario(scenario, {
     seed: 1,
+    store,
     prepare: ({ world }) => {
       const { objects } = world.kubernetes;
       objects.watch('raftclusters', ({ after, shown, at }) => {

@@ -1,14 +1,17 @@
 /**
  * `node test/simulation/scenarios/main.ts` runs every scenario with three seeds on Arc, and with one of them on the
  * other stores. `ONLY=20` selects a row and `SEED=2,3` the seeds. `STORE=Etcd` runs one store with all seeds.
+ * `--core` runs each scenario only on the stores that `make test` uses.
  */
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual, parseArgs } from 'node:util';
 
 import type { StoreType } from '../world/world.ts';
 import { catalog } from './catalog.ts';
+import { coreStores } from './core-runs.ts';
 import { runScenario, type Outcome } from './run-scenario.ts';
 import { isSelected, runsOn, type Scenario } from './scenario.ts';
 
+const { values } = parseArgs({ options: { core: { type: 'boolean' } } });
 const seeds = (process.env['SEED'] ?? '1,2,3').split(',').map(Number);
 const onlyStore = process.env['STORE'];
 const stores = (['Arc', 'Etcd', 'Vault', 'Nats'] as const).filter((store) => (onlyStore ?? store) === store);
@@ -21,6 +24,7 @@ let failed = 0;
 for (const [index, scenario] of chosen.entries()) {
   for (const store of stores) {
     if (!runsOn(scenario, store)) continue;
+    if (values.core && !coreStores(scenario).includes(store)) continue;
     const isBrief = store !== 'Arc' && onlyStore === undefined;
     // Rotate through the seeds.
     await runWith(scenario, store, isBrief ? seeds.slice(index % seeds.length).slice(0, 1) : seeds);

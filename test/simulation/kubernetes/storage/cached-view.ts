@@ -63,9 +63,9 @@ export class CachedView<K extends Kind> {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Nothing newer than `revision` is seen until `release`. */
-  hold(revision: number = this.revision): void {
-    this.#limit = revision;
+  /** Nothing newer is seen until `release`. */
+  hold(): void {
+    this.#limit = this.revision;
   }
 
   /** Applies the overdue changes immediately. */
