@@ -18,7 +18,7 @@ OPERATOR_ARCHIVE := $(or $(OPERATOR_IMAGE),dist/image.tar)
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 .DEFAULT_GOAL := help
 
-.PHONY: help needs-node needs-all needs-namespaces
+.PHONY: help needs-node needs-go needs-all needs-namespaces
 help:
 	@awk -F ':.* ###? ' -v marker=' $(if $(ALL),###?,##) ' \
 		'/^##@ / { printf "\n%s\n", substr($$0, 5) } /^[a-z0-9-]+:/ && $$0 ~ marker { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -48,16 +48,16 @@ check: needs-node install ## Check formatting, lint, types, unused code, generat
 unit: needs-node install ## Run the unit tests. ONLY=quorum runs matching files.
 	@$(JEST) --selectProjects unit
 
-test: needs-all install ## Run the core tests, before a commit. STEP=simulation runs the matching steps of this lane and the next.
+test: needs-node install ## Run the checks, unit tests and simulated scenarios, before a commit. STEP=plugin runs the matching steps of any lane.
 	@node scripts/test.ts '$(STEP)'
 
 test-extended: needs-all install ## Run the other tests that a merge requires. `.ci/run` runs both lanes.
 	@node scripts/test.ts --extended '$(STEP)'
 
-test-long: needs-all install ## Run the nightly tests: every store and Kubernetes version, real nodes, exhaustive searches. PART=search runs one part.
-	@node scripts/test-long.ts '$(PART)'
+test-long: needs-all install ## Run the release gate and the optional suites. PART=search runs one part, and STEP=seeds its matching steps.
+	@node scripts/test-long.ts '$(PART)' '$(STEP)'
 
-test-release: needs-all install ### Run the parts of test-long that a release requires, and record each result. A later run continues. PART=etcd runs one.
+test-release: needs-all install ### Run the release gate, and record each part's result. A later run continues. PART=etcd runs one again.
 	@node scripts/test-release.ts '$(PART)'
 
 test-list: needs-node install ### List the steps and parts of every lane, with their commands.
@@ -90,7 +90,7 @@ simulate: needs-node install ## Simulate the scenarios, 5,000 random seeds and a
 	@node test/simulation/crash/main.ts
 	@node test/simulation/guarded/main.ts
 
-golden: needs-all install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
+golden: needs-go install ## Compare simulated events, logs and statuses with golden files. UPDATE_GOLDEN=1 rewrites them.
 	@node test/simulation/golden/main.ts
 
 e2e-container: needs-all install dist/operator.js ### Test the image with production security settings. Needs a container engine, or Linux and root.
@@ -211,6 +211,9 @@ dist/kubectl-raft.cjs: $(SOURCES) $(HEAD_LOG) scripts/build-plugin.ts | install
 
 needs-node:
 	@PATH='$(SYSTEM_PATH)' scripts/prerequisites.sh node
+
+needs-go:
+	@PATH='$(SYSTEM_PATH)' scripts/prerequisites.sh node go
 
 needs-all:
 	@PATH='$(SYSTEM_PATH)' scripts/prerequisites.sh node go linux

@@ -1,7 +1,7 @@
 /** Fails unless the required parts of the long lane passed on GitHub: `node scripts/check-long-lane.ts COMMIT`. Needs gh. */
 import { execFileSync } from 'node:child_process';
 
-import { requiredParts } from './lanes/long.ts';
+import { requiredParts } from './lanes/gate.ts';
 import { passedLongLane } from './release/long-lane.ts';
 
 /** A run takes about 15 kB of a response. */

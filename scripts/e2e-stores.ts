@@ -2,14 +2,12 @@
  * All end-to-end scenarios of a store in `test/e2e/stores.ts`: `node scripts/e2e-stores.ts STORE [VERSION]`.
  * `ONLY=regex` selects scenarios by title.
  */
-import { labelOf, versionVariable } from '../test/e2e/harness/run/store-versions.ts';
-import { storeNames, stores } from '../test/e2e/stores.ts';
-import { endToEnd } from './steps/commands.ts';
+import { stores } from '../test/e2e/stores.ts';
 import { runSteps } from './steps/run-steps.ts';
 import type { Step } from './steps/step.ts';
-import { type StoreRun, storeRuns, titlePattern } from './store-runs.ts';
+import { storeRuns, storeStep } from './store-runs.ts';
 
-const only = process.env['ONLY'] || undefined;
+const only = process.env['ONLY'];
 
 const steps = await prepare().catch((error: unknown) => {
   console.error(error instanceof Error ? error.message : error);
@@ -23,21 +21,10 @@ process.exitCode = await runSteps(
 /** Also builds or downloads the servers, which would exceed the deadlines of the tests. */
 async function prepare(): Promise<readonly Step[]> {
   const runs = storeRuns(process.argv.slice(2), process.env);
-  const prepared = runs.map(stepOf);
+  const prepared = runs.map((run) => storeStep(run, only ? [only] : undefined));
   for (const { store, version } of runs) {
     const { server } = stores[store];
     if (server !== 'emulated' && version !== undefined) await server.executable(version, console.log);
   }
   return prepared;
-}
-
-function stepOf(run: StoreRun): Step {
-  const { store, version = '' } = run;
-  const versions = Object.fromEntries(storeNames.map((name) => [versionVariable(name), name === store ? version : '']));
-  const step = endToEnd(`${labelOf(store, version)}: end-to-end scenarios`, '(e2e|plugin|restart|charts)', {
-    // Every store has at least seven scenarios.
-    select: { titles: [titlePattern(run, only)], atLeast: only === undefined ? 7 : 1 },
-    env: { SCENARIOS: 'every store', ...versions },
-  });
-  return { ...step, shown: /is skipped|^read back / };
 }

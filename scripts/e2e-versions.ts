@@ -4,14 +4,14 @@
  */
 import { realRelease } from '../test/testbed/control-plane/select.ts';
 import { emulatedVersions, supportedVersions } from '../test/testbed/control-plane/versions.ts';
-import { onHelm3, onKubernetes } from './lanes/versions.ts';
+import { admission, onHelm3, onKubernetes } from './lanes/versions.ts';
 import { runSteps } from './steps/run-steps.ts';
 
 const [, , ...requested] = process.argv;
 const versions = requested.length === 0 ? ['helm-3', ...(await availableVersions())] : requested;
 
 process.exitCode = await runSteps(
-  versions.map((version) => (version === 'helm-3' ? onHelm3 : onKubernetes(version))),
+  versions.flatMap((version) => (version === 'helm-3' ? onHelm3 : [admission(version), onKubernetes(version)])),
   { concurrency: { cpuBound: 2, real: 2 } },
 );
 

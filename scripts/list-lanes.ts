@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { core } from './lanes/core.ts';
 import { notRunBy, scenarioGroupsNotRunBy, scenariosOfNoStore, testFiles } from './lanes/coverage.ts';
 import { extended } from './lanes/extended.ts';
+import { requiredParts } from './lanes/gate.ts';
 import { parts, selectParts } from './lanes/long.ts';
 import { commandLine } from './steps/step.ts';
 
@@ -15,9 +16,9 @@ const { values } = parseArgs({ options: { check: { type: 'boolean' }, parts: { t
 const lanes = [
   { command: 'make test', steps: core },
   { command: 'make test-extended', steps: extended(true) },
-  ...parts.map(({ name, isNightlyOnly, steps }) => ({
-    command: `make test-long PART=${name}${isNightlyOnly ? '  # not required for a release' : ''}`,
-    steps,
+  ...parts.map((part) => ({
+    command: `make test-long PART=${part.name}${requiredParts.includes(part) ? '' : '  # not required for a release'}`,
+    steps: part.steps,
   })),
 ];
 

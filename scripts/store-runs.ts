@@ -1,6 +1,8 @@
-/** Turns the arguments of `e2e-stores.ts` into runs of Jest. */
+/** The runs of Jest for one store, as `e2e-stores.ts` and the long lane select them. */
 import { labelOf, versionVariable } from '../test/e2e/harness/run/store-versions.ts';
 import { storeNames, stores, type StoreName } from '../test/e2e/stores.ts';
+import { endToEnd } from './steps/commands.ts';
+import type { Step } from './steps/step.ts';
 
 export interface StoreRun {
   readonly store: StoreName;
@@ -23,6 +25,23 @@ export function storeRuns(args: readonly string[], env: Environment): readonly S
   return [...requested].flatMap(([store, versions]) =>
     versionsOf(store, versions, env).map((version) => ({ store, version })),
   );
+}
+
+/** All of a run's tests, or those that match `only`. */
+export function storeStep(run: StoreRun, only?: readonly string[]): Step {
+  const { store, version = '' } = run;
+  const versions = Object.fromEntries(storeNames.map((name) => [versionVariable(name), name === store ? version : '']));
+  // Every store has at least seven scenarios.
+  const all = { titles: [titlePattern(run, undefined)], atLeast: 7 };
+  const step = endToEnd(
+    `${labelOf(store, version)}: ${only ? 'selected' : 'all'} scenarios`,
+    '(e2e|plugin|restart|charts)',
+    {
+      select: only ? { titles: only.map((title) => titlePattern(run, title)) } : all,
+      env: { SCENARIOS: 'every store', ...versions },
+    },
+  );
+  return { ...step, shown: /is skipped|^read back / };
 }
 
 /**

@@ -2,4 +2,4 @@
 import { selectParts } from './lanes/long.ts';
 import { runParts } from './lanes/run-parts.ts';
 
-process.exitCode = await runParts(selectParts(process.argv[2] ?? ''));
+process.exitCode = await runParts(selectParts(process.argv[2] ?? ''), process.argv[3]);

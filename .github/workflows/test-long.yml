@@ -1,9 +1,7 @@
-# The long lane, with one job for each part in scripts/lanes/long.ts.
+# The long lane, with one job for each part in scripts/lanes/gate.ts and optional.ts.
 name: test-long
 
 on:
-  schedule:
-    - cron: '17 2 * * *'
   # Before a release, which needs a run in which the required parts passed on its commit.
   workflow_dispatch:
     inputs:
@@ -110,10 +108,10 @@ jobs:
         run: echo IMAGES=dist/images >> "$GITHUB_ENV"
       # Vault's pods need user namespaces, which Ubuntu restricts by default.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - if: matrix.part != 'cluster'
+      - if: matrix.part != 'cluster' && matrix.part != 'kubelet'
         run: make test-long PART="$PART"
       # Real nodes need root. sudo resets HOME, so root would not use the restored caches.
-      - if: matrix.part == 'cluster'
+      - if: matrix.part == 'cluster' || matrix.part == 'kubelet'
         run: |
           sudo env "PATH=$PATH" "XDG_CACHE_HOME=$HOME/.cache" "GOPATH=$HOME/go" make test-long PART="$PART"
           sudo chown -R "$USER" "$HOME/.cache" "$HOME/go"

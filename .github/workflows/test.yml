@@ -14,7 +14,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -32,4 +32,6 @@ jobs:
           path: ~/.cache/raftcluster-operator
           key: testbed-${{ hashFiles('test/testbed/**/go.sum', 'test/testbed/**/*.go') }}
           restore-keys: testbed-
+      # Kubernetes comes from conda-forge.
+      - run: echo "$CONDA/condabin" >> "$GITHUB_PATH"
       - run: .ci/run

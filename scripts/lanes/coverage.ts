@@ -3,8 +3,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { matchesGlob, resolve } from 'node:path';
 
 import { storeNames, stores } from '../../test/e2e/stores.ts';
-import { coveredTests } from '../../test/jest/covered-tests.ts';
+import { filesOf } from '../../test/jest/groups.ts';
 import type { Step } from '../steps/step.ts';
+import { storeStep } from '../store-runs.ts';
 
 /** Entry points under `test/` that are tools, child processes or only compiled, not tests. */
 const notTests = [
@@ -19,14 +20,8 @@ const notTests = [
   'test/testbed/{vault/sidecar,weaviate/pod}.ts',
 ];
 
-/** The files that a make target runs. */
-const makeTargets: Readonly<Record<string, string>> = {
-  'e2e-cluster': 'test/cluster/{e2e,*.scenarios}.ts',
-  routine: 'test/cluster/routine/main.ts',
-};
-
-/** Loads every file of `coveredTests`. */
-const coveredSuite = 'test/jest/covered.suite.ts';
+/** Each of its cases belongs to one store, whose step runs it. */
+const chartTests = 'test/e2e/charts.test.ts';
 
 interface JestProject {
   readonly displayName: string;
@@ -51,7 +46,8 @@ export function testFiles(): readonly string[] {
 
 /** The files that none of the steps runs in full. */
 export function notRunBy(steps: readonly Step[], files: readonly string[]): readonly string[] {
-  return files.filter((file) => !steps.some((step) => runs(step, file)));
+  const shared = new Set(steps.flatMap(({ env }) => (env?.['GROUP'] ? filesOf(env['GROUP']) : [])));
+  return files.filter((file) => !shared.has(file) && !steps.some((step) => runs(step, file)));
 }
 
 /** The groups of end-to-end scenarios that a plain run of `e2e.test.ts` leaves out, and that none of the steps enables. */
@@ -59,8 +55,10 @@ export function scenarioGroupsNotRunBy(steps: readonly Step[]): readonly string[
   const runsAll = steps.some((step) => step.env?.['SCENARIOS'] === 'all' && runs(step, 'test/e2e/e2e.test.ts'));
   const missingStores = storeNames
     .filter((name) => stores[name].server !== 'emulated' || stores[name].scenarios.full !== undefined)
-    // Without a version, the script runs every version.
-    .filter((name) => !steps.some(({ args }) => args.join(' ') === `scripts/e2e-stores.ts ${name}`));
+    .filter((store) => {
+      const newest = storeStep({ store, version: stores[store].versions.at(-1) });
+      return !steps.some(({ name }) => name === newest.name);
+    });
   return [...(runsAll ? [] : ['make e2e']), ...missingStores.map((name) => `make e2e STORE=${name}`)];
 }
 
@@ -71,24 +69,22 @@ export function scenariosOfNoStore(catalog: string): readonly string[] {
     row.defaultVersionScenarios ?? {},
     row.older?.scenarios ?? {},
   ]);
-  const named = new Set<string>(
-    sets.flatMap(({ basic = [], extended = [], full = [] }) => [basic, extended, full].flat(2)),
-  );
+  const named = new Set<string>(sets.flatMap(({ basic = [], full = [] }) => [basic, full].flat(2)));
   return [...catalog.matchAll(/^export \{(.*?)\}/gms)]
     .flatMap(([, names = '']) => names.match(/\w+(?=\s*(?:,|$))/g) ?? [])
     .filter((name) => !named.has(name));
 }
 
-function runs({ command, args, folder = '.' }: Step, file: string): boolean {
+function runs({ command, args, env, folder = '.' }: Step, file: string): boolean {
   switch (command) {
     case 'node':
-      return args[0] === file;
-    case 'make':
-      return matchesGlob(file, makeTargets[args[0] ?? ''] ?? '');
+      return (
+        args[0] === file || (args[0] === 'test/cluster/e2e.ts' && matchesGlob(file, 'test/cluster/*.scenarios.ts'))
+      );
     case 'go':
       return args[0] === 'test' && args.includes('./...') && matchesGlob(file, `${folder}/**/*_test.go`);
     case 'jest':
-      return jestRuns(args, file) || (jestRuns(args, coveredSuite) && matchesGlob(file, coveredTests));
+      return jestRuns(args, file) || (file === chartTests && env?.['SCENARIOS'] === 'every store');
     default:
       return false;
   }

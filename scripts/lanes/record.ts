@@ -13,43 +13,53 @@ export interface Attempt {
   readonly minutes: string;
   /** `passed` or `failed`. */
   readonly result: string;
+  /** The version in package.json. */
+  readonly version: string;
 }
 
-/** Runs the parts that have not passed on this commit of `src`. Those that failed come last. */
-export async function runRemaining(
+/** The parts that have not passed for this version, on any commit. Those that failed come last. */
+export function remaining(checkout: string, parts: readonly string[]): readonly string[] {
+  const last = lastAttempts(checkout);
+  const untried = parts.filter((part) => !last.has(part));
+  const failed = parts.filter((part) => last.has(part) && last.get(part)?.result !== 'passed');
+  return [...untried, ...failed];
+}
+
+export async function runAndRecord(
   checkout: string,
   parts: readonly string[],
   passes: (part: string) => Promise<boolean>,
 ): Promise<void> {
-  const commit = sourceCommit(checkout);
-  const last = lastAttempts(checkout);
+  const [commit, version] = [sourceCommit(checkout), versionOf(checkout)];
   const file = join(checkout, recordFile);
-  const untried = parts.filter((part) => !last.has(part));
-  const failed = parts.filter((part) => last.has(part) && last.get(part)?.result !== 'passed');
-  for (const part of [...untried, ...failed]) {
+  for (const part of parts) {
     const start = performance.now();
     const result = (await passes(part)) ? 'passed' : 'failed';
     if (sourceCommit(checkout) !== commit) throw new Error(`src changed while ${part} ran, so it is not recorded.`);
     const minutes = ((performance.now() - start) / 60_000).toFixed(1);
     mkdirSync(dirname(file), { recursive: true });
-    appendFileSync(file, `${[part, commit, minutes, result].join('\t')}\n`);
+    appendFileSync(file, `${[part, commit, minutes, result, version].join('\t')}\n`);
   }
 }
 
-/** The last attempt of each part on this commit of `src`. */
+/** The last attempt of each part for this version. */
 export function lastAttempts(checkout: string): ReadonlyMap<string, Attempt> {
   const file = join(checkout, recordFile);
-  const current = sourceCommit(checkout);
+  const current = versionOf(checkout);
   const attempts = (existsSync(file) ? readFileSync(file, 'utf8') : '').split('\n').map((line): Attempt => {
-    const [part = '', commit = '', minutes = '', result = ''] = line.split('\t');
-    return { part, commit, minutes, result };
+    const [part = '', commit = '', minutes = '', result = '', version = ''] = line.split('\t');
+    return { part, commit, minutes, result, version };
   });
-  return new Map(attempts.filter(({ commit }) => commit === current).map((attempt) => [attempt.part, attempt]));
+  return new Map(attempts.filter(({ version }) => version === current).map((attempt) => [attempt.part, attempt]));
 }
 
-function sourceCommit(checkout: string): string {
+export function sourceCommit(checkout: string): string {
   const git = (...args: readonly string[]) =>
     execFileSync('git', [...args, '--', 'src'], { cwd: checkout, encoding: 'utf8' }).trim();
   if (git('status', '--porcelain') !== '') throw new Error('src has uncommitted changes. Commit them first.');
   return git('log', '-1', '--format=%H').slice(0, 12);
+}
+
+function versionOf(checkout: string): string {
+  return (JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { readonly version: string }).version;
 }

@@ -1,8 +1,8 @@
 /**
- * Tests when each alert fires and what it says, with promtool. Then mutates the rules one at a time, to show that the
- * scenarios detect mistakes.
+ * Tests when each alert fires and what it says, with promtool. `--mutate` then changes the rules one at a time, to show that
+ * the scenarios detect mistakes.
  *
- * [ONLY=ALERT] node test/alerts/rules.check.ts
+ * [ONLY=ALERT] node test/alerts/rules.check.ts [--mutate]
  */
 import assert from 'node:assert/strict';
 
@@ -65,7 +65,7 @@ async function check(promtool: string): Promise<void> {
     rules.map((rule) => trialOf(rule, scenariosFor(rule))),
   );
   assert.equal(errors.join(''), '');
-  const mutations = rules.flatMap(mutationsOf);
+  const mutations = process.argv.includes('--mutate') ? rules.flatMap(mutationsOf) : [];
   const undetected = await survivors(promtool, mutations);
   for (const { what } of undetected) console.log(`no scenario detects this mutation: ${what}`);
   console.log(`${rules.length} alerts, ${scenarios.length} scenarios, ${mutations.length} mutations`);

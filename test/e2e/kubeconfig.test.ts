@@ -13,7 +13,7 @@ import { pods } from '../../src/kube/resource.ts';
 import { createClock } from '../../src/ports/clock.ts';
 import { screen } from '../cli/report/screen.ts';
 import { installPlugin } from '../testbed/build/plugin-bundle.ts';
-import { requestedVersion, selectControlPlane } from '../testbed/control-plane/select.ts';
+import { buildControlPlane } from '../testbed/control-plane/build.ts';
 import { RunFolder } from '../testbed/run-folder.ts';
 import { clusterForms, contextForms, userForms } from './kubeconfig/field-forms.ts';
 import { locationForms, savedForms } from './kubeconfig/file-forms.ts';
@@ -35,7 +35,7 @@ let homes = 0;
 
 beforeAll(async () => {
   run = new RunFolder();
-  const controlPlane = (await selectControlPlane(requestedVersion, console.error)).binaries;
+  const controlPlane = await buildControlPlane(console.error);
   base = userEnvironment({ controlPlane, run }, await installPlugin(run.folder('plugin')));
   await servers.start();
 }, startTimeout);

@@ -16,7 +16,7 @@ import { describeDamage, drawDamage, lastSeedWithoutDamage } from './nats-search
 import { runDamage } from './nats-search/damage/run-damage.ts';
 import { describeSetting, describeStream, drawPlan } from './nats-search/plan.ts';
 import { runSeed } from './nats-search/run-seed.ts';
-import { laneSeeds, seedsIn, Tally } from './nats-search/tally.ts';
+import { seedsIn, Tally } from './nats-search/tally.ts';
 
 /** Milliseconds. It includes the wait for earlier seeds, and every step has its own deadline. */
 const timeout = 6_000_000;
@@ -37,7 +37,7 @@ afterAll(async () => {
   await suite.stop();
 });
 
-for (const seed of seedsIn(process.env['SEEDS'] || laneSeeds.extended)) {
+for (const seed of seedsIn(process.env['SEEDS'] || '20')) {
   const title = `NATS ${version}, seed ${seed}`;
   const run = async (scene: Scene) => {
     const startedAt = performance.now();

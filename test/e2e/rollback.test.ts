@@ -15,8 +15,8 @@ import { upgradeAndRollBack } from './installation/upgrade-and-rollback.ts';
 if (!hasReleasedCommit) console.info('the rollback test is skipped: this clone lacks the history');
 
 const kinds = { '0.4.0': etcdKind, '0.3.0': etcdKind, '0.2.0': etcdKind, '0.1.0': arcKind };
-/** The oldest releases have one tool each, unless `SCENARIOS=all` is set as in the long lane. */
-const onlyInFullRun = process.env['SCENARIOS'] === 'all' ? [] : ['0.2.0 kustomize', '0.1.0 Helm'];
+/** Older releases have one tool each, unless `SCENARIOS=all` is set as in `make e2e`. */
+const onlyInFullRun = process.env['SCENARIOS'] === 'all' ? [] : ['0.3.0 Helm', '0.2.0 kustomize', '0.1.0 Helm'];
 const cases = releases
   .flatMap((release) => ['Helm', 'kustomize'].map((tool) => ({ ...release, tool })))
   .filter(({ version, tool }) => !onlyInFullRun.includes(`${version} ${tool}`));

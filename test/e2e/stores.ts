@@ -71,23 +71,21 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
     capabilities: { removesLiveMembers: true },
     scenarios: {
       basic: ['leaderGoes', 'quorumLost', 'downAndUp'],
-      extended: [
+      full: [
         ['ungracefulScaleDown', 'gracefulLeave', 'inRangePods', 'rollingRestart', 'thereAndBack', 'refusedThenAllowed'],
+        // A pod without data starts differently in each version.
+        ['lostDisksReplaced', 'lostThreeTimes', 'plannedDownAndUp'],
       ],
-      // A pod without data starts differently in each version.
-      full: ['lostDisksReplaced', 'lostThreeTimes', 'plannedDownAndUp'],
     },
     defaultVersionScenarios: {
       basic: [
         ['twinCluster', 'fixedPeerList', 'lostDisk', 'lostDiskReplaced', 'secured', 'memberFirst'],
         ['guardedRollout', 'conflictingWrite', 'survivorOnDeletedPvc'],
       ],
-      extended: [
+      full: [
         ['alarm', 'otherKeys', 'admitted', 'addingThemselves', 'leaderLast', 'notPermitted', 'lostDiskAdmitted'],
         ['atRest', 'lastOfTwo', 'foreignBudget', 'strayPod', 'slowWebhook', 'cannotJoin', 'turnsOnTls'],
         ['releasedToController', 'outlivesItsPod', 'wakesInSteps', 'survivorKeepsCrashing', 'lateAnnotation'],
-      ],
-      full: [
         ['movedBetweenClusters', 'quorumOutside', 'retiredSet'],
         ['soleSurvivor', 'emptyMajority', 'shortCrash', 'wrongProbe', 'largerQuota', 'separatedFollowers'],
         ['hangingVoters', 'bypassWithoutOperator', 'caWithoutOutage', 'caByCommand', 'caByAnnotation'],
@@ -172,7 +170,7 @@ export const stores: { readonly [Type in StoreType as Lowercase<Type>]: StoreRow
       ],
     },
   },
-  // No default version, so that `make test` need not build it. The extended lane selects one.
+  // No default version, so that runs without NATS need not build it.
   nats: {
     type: 'Nats',
     admin: natsAdmin(),

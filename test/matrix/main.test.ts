@@ -1,7 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { spawnSync } from 'node:child_process';
 
-import { extended } from '../../scripts/lanes/extended.ts';
 import { selectParts } from '../../scripts/lanes/long.ts';
 import type { Step } from '../../scripts/steps/step.ts';
 
@@ -16,12 +15,5 @@ test('without promtool, the long lane fails with the reason', () => {
   expect(withoutPromtool(selectParts('matrix').flatMap(({ steps }) => steps))).toEqual({
     status: 1,
     output: expect.stringContaining('cannot run here: prometheus and promtool are not on the PATH'),
-  });
-});
-
-test('without promtool, the extended lane reports its cells as not run', () => {
-  expect(withoutPromtool(extended(false))).toEqual({
-    status: 0,
-    output: expect.stringMatching(/is skipped: prometheus and promtool .*\n0 passed, 0 failed, [1-9]\d* not run/),
   });
 });

@@ -27,7 +27,6 @@ const { values: options } = parseArgs({
     out: { type: 'string', default: resolve(ROOT, 'dist/matrix') },
     jobs: { type: 'string', default: String(Math.min(11 * availableParallelism(), 40)) },
     repair: { type: 'boolean', default: true },
-    optional: { type: 'boolean', default: false },
     list: { type: 'boolean', default: false },
   },
   allowNegative: true,
@@ -49,11 +48,7 @@ function list(): void {
 
 async function runAll(): Promise<void> {
   const programs = await prometheusPrograms(console.error);
-  if ('missing' in programs) {
-    if (!options.optional) throw new Error(`cannot run here: ${programs.missing}`);
-    console.log(`the failure matrix is skipped: ${programs.missing}\n0 passed, 0 failed, ${selected.length} not run`);
-    return;
-  }
+  if ('missing' in programs) throw new Error(`cannot run here: ${programs.missing}`);
   const images = await extraImages();
   const product = resolve(options.product);
   const cluster = await startCluster(product);

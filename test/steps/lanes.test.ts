@@ -1,36 +1,50 @@
 import { describe, expect, test } from '@jest/globals';
+import { readFileSync } from 'node:fs';
 
 import { core } from '../../scripts/lanes/core.ts';
 import { notRunBy, scenarioGroupsNotRunBy, scenariosOfNoStore, testFiles } from '../../scripts/lanes/coverage.ts';
 import { extended } from '../../scripts/lanes/extended.ts';
-import { parts, requiredParts, selectParts } from '../../scripts/lanes/long.ts';
+import { requiredParts } from '../../scripts/lanes/gate.ts';
+import { parts, selectParts } from '../../scripts/lanes/long.ts';
+import { optionalParts } from '../../scripts/lanes/optional.ts';
 import { selectSteps } from '../../scripts/lanes/select-steps.ts';
 import { schedule } from '../../scripts/steps/schedule.ts';
 import type { Step } from '../../scripts/steps/step.ts';
+import { prebuiltReleases } from '../testbed/control-plane/versions.ts';
 
 const names = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
 const long = parts.flatMap(({ steps }) => steps);
+const gate = requiredParts.flatMap(({ steps }) => steps);
 const all = [...core, ...extended(true), ...long];
 
 test.each([
   ['core', core],
   ['extended', extended(true)],
   ['extended without a container engine', extended(false)],
-  ['long', long],
+  ['gate', gate],
+  ['optional', optionalParts.flatMap(({ steps }) => steps)],
 ])('every step of the lane "%s" has its own name and can start', async (_, steps: readonly Step[]) => {
   const started = await schedule(steps, { cpuBound: 1, real: 1 }, ({ name }) => Promise.resolve(name));
   expect(new Set(started).size).toBe(steps.length);
 });
 
-test('the core lane needs only the oldest Kubernetes', () => {
-  expect(new Set(core.filter(({ real }) => real).map(({ env }) => env?.['KUBERNETES']))).toEqual(new Set(['oldest']));
+test('the core lane starts no real server, and the extended lane only a prebuilt Kubernetes', () => {
+  expect(core.filter(({ real }) => real)).toEqual([]);
+  const versions = extended(true).flatMap(({ real, env }) => (real ? [env?.['KUBERNETES']] : []));
+  expect(new Set(versions)).toEqual(new Set(['oldest', Object.keys(prebuiltReleases).at(-1)]));
+});
+
+test('a merge requires every unit test, and the gate runs in isolation those that share a sandbox', () => {
+  const units = testFiles().filter((file) => /^test\/(?!e2e).*\.test\.ts$/.test(file));
+  expect(notRunBy([...core, ...extended(true)], units)).toEqual([]);
+  expect(notRunBy(gate, units)).toEqual(notRunBy(core, units));
 });
 
 describe('the check that every test is in a lane', () => {
   test.each([
     ['^end-to-end tests: plugin', 'test/e2e/plugin.test.ts'],
-    ['^unit tests: all others', 'test/steps/lanes.test.ts'],
-    ['^unit tests: membership', 'test/membership/decide.test.ts'],
+    ['^unit tests: slow', 'test/steps/lanes.test.ts'],
+    ['^unit tests: (membership|each)|^branch', 'test/membership/decide.test.ts'],
     ['^container tests', 'test/e2e/container/container.test.ts'],
     ['^alerts', 'test/alerts/rules.check.ts'],
     ['^minSafeReplicas', 'test/simulation/exhaustive/min-safe-replicas.ts'],
@@ -43,7 +57,7 @@ describe('the check that every test is in a lane', () => {
   });
 
   test('reports scenario groups that no step enables', () => {
-    const others = all.filter(({ name }) => !/^(vault|rqlite): |all scenarios$/.test(name));
+    const others = all.filter(({ name }) => !/^(vault 2\S+|rqlite|arc): all/.test(name));
     expect(scenarioGroupsNotRunBy(all)).toEqual([]);
     expect(scenarioGroupsNotRunBy(others)).toEqual(['make e2e', 'make e2e STORE=rqlite', 'make e2e STORE=vault']);
   });
@@ -62,22 +76,29 @@ describe('the check that every test is in a lane', () => {
 test('STEP selects from both lanes, with dependencies, and each step once', () => {
   const both = [...core, ...extended(true)];
   expect(names(selectSteps(both, '^container'))).toEqual([
+    'test bed binaries',
     'bundle',
-    'test bed binaries, with the newest Kubernetes',
     'image: reproducible build',
     'container tests',
   ]);
   expect(() => selectSteps(both, 'no such step')).toThrow('No step matches');
 });
 
-test('a release requires every part but the random searches on real servers and the daily seeds', () => {
-  expect(names(parts.filter((part) => !requiredParts.includes(part)))).toEqual(['nats-search', 'twins', 'daily-seeds']);
+test('CONTRIBUTING.md says when to run each part outside the gate', () => {
+  const page = readFileSync('CONTRIBUTING.md', 'utf8');
+  expect(names(optionalParts).filter((name) => !page.includes(`\n| \`${name}\` |`))).toEqual([]);
+});
+
+test('the gate starts with the deterministic searches, and has no search that depends on chance', () => {
+  expect(requiredParts.findLastIndex(({ steps }) => steps.every(({ real }) => !real))).toBe(0);
   expect(selectParts('required')).toEqual(requiredParts);
   const words = requiredParts.flatMap(({ steps }) => steps.flatMap(({ args }) => args));
   expect(words.filter((word) => /today|twins|nats-search/.test(word))).toEqual([]);
 });
 
 test('PART=bed and the parts of the simulation together select every part once', () => {
-  expect(names(['bed', 'search', 'daily-seeds', 'exhaustive', 'planted'].flatMap(selectParts))).toEqual(names(parts));
+  expect(names(['bed', 'search', 'daily-seeds', 'exhaustive', 'planted'].flatMap(selectParts)).toSorted()).toEqual(
+    names(parts).toSorted(),
+  );
   expect(() => selectParts('none')).toThrow('PART must be');
 });

@@ -45,6 +45,18 @@ test.each([
   expect(dryRun(line)).toContain(command);
 });
 
+test('make test requires neither Go nor Linux', () => {
+  expect(dryRun('test').match(/prerequisites\.sh.*/g)).toEqual(['prerequisites.sh node']);
+});
+
+test('where the demo cannot run, it names what can', () => {
+  const onMac = 'uname() { echo Darwin; }; . scripts/prerequisites.sh';
+  const args = /prerequisites\.sh (.* linux)/.exec(dryRun('demo'))?.[1]?.split(' ') ?? [];
+  expect(() => execFileSync('sh', ['-c', onMac, 'sh', ...args], { stdio: 'pipe' })).toThrow(
+    /Linux is required.*`make test`/s,
+  );
+});
+
 test('make e2e rejects a version without a store', () => {
   expect(() => dryRun('e2e VERSION=3.5')).toThrow('VERSION needs STORE');
 });

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { lastAttempts, recordFile, runRemaining } from '../../scripts/lanes/record.ts';
+import { lastAttempts, recordFile, remaining, runAndRecord } from '../../scripts/lanes/record.ts';
 
 let checkout: string;
 const env = { PATH: process.env['PATH'] };
@@ -17,10 +17,14 @@ function commit(file: string): string {
   return git('rev-parse', 'HEAD').slice(0, 12);
 }
 
+function setVersion(version: string): void {
+  writeFileSync(join(checkout, 'package.json'), JSON.stringify({ version }));
+}
+
 /** The parts that were started, in order. */
 async function run(parts: readonly string[], failing?: string): Promise<readonly string[]> {
   const started: string[] = [];
-  await runRemaining(checkout, parts, (part) => {
+  await runAndRecord(checkout, remaining(checkout, parts), (part) => {
     started.push(part);
     return Promise.resolve(part !== failing);
   });
@@ -30,6 +34,7 @@ async function run(parts: readonly string[], failing?: string): Promise<readonly
 beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'record-'));
   mkdirSync(join(checkout, 'src'));
+  setVersion('1.0.0');
   git('init', '--quiet');
   commit('src/first.ts');
 });
@@ -47,16 +52,23 @@ test('every attempt is recorded with the commit of src, its minutes and its resu
   commit('README.md');
   await run(['a'], 'a');
   await run(['a']);
-  const line = (result: string) => String.raw`a\t${source}\t\d+\.\d\t${result}\n`;
+  const line = (result: string) => String.raw`a\t${source}\t\d+\.\d\t${result}\t1\.0\.0\n`;
   expect(readFileSync(join(checkout, recordFile), 'utf8')).toMatch(new RegExp(`^${line('failed')}${line('passed')}$`));
 });
 
-test('a pass counts until src changes', async () => {
+test('a pass outlasts a fix, but not a new version', async () => {
   await run(['a']);
-  commit('README.md');
-  expect(await run(['a'])).toEqual([]);
   commit('src/second.ts');
+  expect(await run(['a'])).toEqual([]);
+  setVersion('1.1.0');
   expect(await run(['a'])).toEqual(['a']);
+});
+
+test('a part that fails after a fix no longer counts as passed', async () => {
+  await run(['a']);
+  commit('src/second.ts');
+  await runAndRecord(checkout, ['a'], () => Promise.resolve(false));
+  expect(remaining(checkout, ['a'])).toEqual(['a']);
 });
 
 test('uncommitted changes to src are refused', async () => {
@@ -65,7 +77,7 @@ test('uncommitted changes to src are refused', async () => {
 });
 
 test('a part during which src changed is not recorded', async () => {
-  const running = runRemaining(checkout, ['a'], () => Promise.resolve(commit('src/second.ts') !== ''));
+  const running = runAndRecord(checkout, ['a'], () => Promise.resolve(commit('src/second.ts') !== ''));
   await expect(running).rejects.toThrow('src changed while a ran');
   git('reset', '--hard', 'HEAD~');
   expect(lastAttempts(checkout).size).toBe(0);

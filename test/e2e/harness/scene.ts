@@ -113,10 +113,7 @@ export class Scene {
     return operator;
   }
 
-  /**
-   * Starts the store `arc`, its RaftCluster and an operator, and waits until all are healthy. Generation B adds two
-   * readers.
-   */
+  /** Starts the store `arc`, its RaftCluster and an operator, and waits until all are healthy. Generation B adds two readers. */
   async healthy(replicas: number, spec: SpecOptions = {}, options: StoreOptions = {}): Promise<Healthy> {
     const [store, operator] = await Promise.all([
       this.store(replicas, options),

@@ -4,11 +4,10 @@ import type { ReadBack } from './read-back.ts';
 import type { Observer } from './run-seed.ts';
 
 /**
- * The seeds of the extended lane and of the long lane, which also runs the oldest version. Those for it have no crash, in
+ * The seeds of the long lane, which also runs the oldest version. Those for it have no crash, in
  * which a 2.10 server can empty its copy of a sealed stream, as in seed 1.
  */
 export const laneSeeds = {
-  extended: '20',
   long: '1-40,100001-100006,200001-200011',
   oldest: '4,6,200001-200010',
 } as const;

@@ -34,14 +34,12 @@ test('no two scenarios have the same title', () => {
 
 test('a store lists each scenario at most once, and every scenario of the catalog has a store', () => {
   const listed = Object.values(stores).map(({ scenarios: sets, defaultVersionScenarios = {} }) =>
-    [sets, defaultVersionScenarios].flatMap(({ basic = [], extended = [], full = [] }) =>
-      [basic, extended, full].flat(2),
-    ),
+    [sets, defaultVersionScenarios].flatMap(({ basic = [], full = [] }) => [basic, full].flat(2)),
   );
   expect(listed.flatMap(duplicatesIn)).toEqual([]);
   const onOlderVersions = Object.values(stores).flatMap(({ older }) => {
-    const { basic = [], extended = [], full = [] } = older?.scenarios ?? {};
-    return [basic, extended, full].flat(2);
+    const { basic = [], full = [] } = older?.scenarios ?? {};
+    return [basic, full].flat(2);
   });
   expect(new Set([...listed.flat(), ...onOlderVersions])).toEqual(new Set(Object.keys(catalog)));
 });

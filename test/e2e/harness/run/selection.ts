@@ -4,8 +4,5 @@ const selection = process.env['SCENARIOS'] ?? process.env['STORIES'];
 /** Every scenario of every store: `make e2e STORE=NAME`. */
 export const runsEveryStore = selection === 'every store';
 
-/**
- * Every Arc scenario and the extended ones of other stores: `make e2e`. Otherwise only a sample runs, as in `make
- * test`.
- */
+/** Every Arc scenario: `make e2e`. Otherwise only a sample runs. */
 export const runsAll = runsEveryStore || selection === 'all';

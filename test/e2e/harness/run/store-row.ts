@@ -67,8 +67,6 @@ type ScenarioList = readonly (ScenarioName | readonly ScenarioName[])[];
 export interface ScenarioSets {
   /** In every run that includes the store. */
   readonly basic?: ScenarioList;
-  /** Added by `make e2e`. */
-  readonly extended?: ScenarioList;
   /** Added by `make e2e STORE=…`. */
   readonly full?: ScenarioList;
 }

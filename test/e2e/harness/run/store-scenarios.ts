@@ -1,7 +1,7 @@
 import { hasReleasedCommit } from '../../installation/released-operator.ts';
 import * as catalog from '../../scenarios/catalog.ts';
 import { storeNames, stores, type StoreName } from '../../stores.ts';
-import { runsAll, runsEveryStore } from './selection.ts';
+import { runsEveryStore } from './selection.ts';
 import type { Scenario } from '../scenario.ts';
 import type { ScenarioName, ScenarioSets } from './store-row.ts';
 import { isOlder, isSelected, labelOf, selectedVersion } from './store-versions.ts';
@@ -32,6 +32,6 @@ function scenariosOf(store: StoreName): readonly Scenario[] {
     }));
 }
 
-function selectedNames({ basic = [], extended = [], full = [] }: ScenarioSets): readonly ScenarioName[] {
-  return [...basic, ...(runsAll ? extended : []), ...(runsEveryStore ? full : [])].flat();
+function selectedNames({ basic = [], full = [] }: ScenarioSets): readonly ScenarioName[] {
+  return [...basic, ...(runsEveryStore ? full : [])].flat();
 }

@@ -1,0 +1,19 @@
+/**
+ * Runs the unit tests of the group that `GROUP` names in one sandbox. With one for each file, most of the time goes to
+ * loading the same modules.
+ */
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { afterAll, describe, jest } from '@jest/globals';
+
+import { filesOf } from './groups.ts';
+
+// `describe` cannot await an import. It keeps the hooks of each file to that file's tests.
+const load = createRequire(import.meta.url);
+
+for (const file of filesOf(process.env['GROUP'])) {
+  describe(file, () => {
+    load(join(import.meta.dirname, '../..', file));
+    afterAll(() => void jest.restoreAllMocks());
+  });
+}
