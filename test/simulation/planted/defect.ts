@@ -5,7 +5,7 @@ export interface Defect {
   /** The consequence, or the safety rule that the edit breaks. */
   readonly why: string;
   readonly edits: readonly [Edit, ...Edit[]];
-  /** The scenario to run first, to save time. */
+  /** The scenario that finds it in `make test`. Without one, all of them run. */
   readonly likely?: string;
   /** The defect affects `minSafeReplicas`, so the search with the scale-down guard runs first. */
   readonly guards?: boolean;

@@ -6,7 +6,7 @@ import { type Search, searchesFor } from './searches.ts';
 export interface Catch {
   readonly defect: Defect;
   /** The search that found it, with the place and message. Undefined if none did. */
-  readonly found: (Finding & { readonly search: string }) | undefined;
+  readonly found: (Finding & { readonly search: Search }) | undefined;
   /** Set if there is no result, because the defect is stale or a search itself failed. */
   readonly broken: string | undefined;
   readonly seconds: number;
@@ -37,7 +37,7 @@ export async function hunt(defect: Defect, { limit, by }: HuntOptions): Promise<
       const finding = await runSearch(search, copy.folder, signal);
       // A defect that names something which no longer exists crashes the operator, and so proves nothing about the search.
       if (finding?.what.includes(' is not defined') === true) return caught(undefined, finding.what);
-      if (finding) return caught({ ...finding, search: search.name });
+      if (finding) return caught({ ...finding, search });
       if (signal.aborted) break;
     }
     return caught(undefined);

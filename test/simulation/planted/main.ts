@@ -2,10 +2,11 @@
  * `node test/simulation/planted/main.ts [--only=NAME] [--by=seed] [--limit=240]`
  *
  * Plants each defect in its own copy of the operator, and prints which search found it, where, and how quickly. A
- * defect that is stale or not found fails.
+ * defect fails if it is stale, or if `make test` would not find it. Those of the scale-down guard send no removal, and are
+ * left to the extended lane.
  *
  * - `--only` selects the defects whose name contains the text.
- * - `--by` selects one search: scenario, seed, exhaustive, crash, stale, unobserved or guarded.
+ * - `--by` selects one search: scenario, seed, exhaustive, crash or guarded. Then any finding passes.
  * - `--limit` is the time limit per defect, in seconds.
  */
 import { availableParallelism } from 'node:os';
@@ -14,6 +15,7 @@ import { parseArgs } from 'node:util';
 import { DamagedCopy } from './damaged-copy.ts';
 import { defects } from './defects/all.ts';
 import { type Catch, hunt } from './hunt.ts';
+import type { Search } from './searches.ts';
 
 const { values } = parseArgs({
   options: {
@@ -46,17 +48,24 @@ const work = async (): Promise<void> => {
 };
 await Promise.all(Array.from({ length: Math.min(availableParallelism(), chosen.length) }, work));
 
-const missed = catches.filter(({ found }) => found === undefined);
+const missed = catches.filter(({ found }) => found === undefined || isLate(found.search));
+for (const lane of ['core', 'extended'])
+  console.log(`found by the ${lane} lane: ${catches.filter(({ found }) => found?.search.lane === lane).length}`);
 const slowest = catches.toSorted((a, b) => b.seconds - a.seconds)[0];
 if (slowest) console.log(`\nslowest: ${slowest.defect.name}, ${slowest.seconds.toFixed(1)} s`);
 console.log(`\n${catches.length - missed.length} passed, ${missed.length} failed`);
 process.exitCode = missed.length === 0 ? 0 : 1;
 
+/** Name a scenario that finds such a defect in its `likely`, and the store in `scenarios/core-runs.ts`. */
+function isLate({ lane }: Search): boolean {
+  return lane === undefined && values.by === undefined;
+}
+
 function print({ defect: { name, why }, found, broken, seconds }: Catch): void {
   const took = `${seconds.toFixed(1).padStart(6)} s`;
   if (found) {
     console.log(
-      `found   ${took}  ${name.padEnd(44)} ${`${found.search} ${found.place}`.trim().padEnd(14)} ${found.what}`,
+      `${isLate(found.search) ? 'LATE ' : 'found'}   ${took}  ${name.padEnd(44)} ${`${found.search.name} ${found.place}`.trim().padEnd(26)} ${found.what}`,
     );
     return;
   }

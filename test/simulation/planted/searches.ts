@@ -1,8 +1,11 @@
+import { guardSeeds } from '../../../scripts/lanes/seeds.ts';
 import type { Defect } from './defect.ts';
 
 /** A program that runs the operator and prints its findings line by line. */
 export interface Search {
   readonly name: string;
+  /** The lane that runs the same cases. Without one, the search only shows how the defect could be found. */
+  readonly lane?: 'core' | 'extended';
   readonly program: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -13,13 +16,15 @@ export interface Search {
 }
 
 /** One seed is enough, because the others vary only the timing. */
-const scenarios = {
-  program: 'test/simulation/scenarios/main.ts',
-  place: /^ {2}ONLY=(\w+) /,
-  finding: /^ {2}FAILED: (?!an invariant was violated)(.*)/,
-};
-
-const everyScenario: Search = { ...scenarios, name: 'scenario', env: { SEED: '1' } };
+function scenarios(only = ''): Search {
+  return {
+    name: 'scenario',
+    program: 'test/simulation/scenarios/main.ts',
+    env: { SEED: '1', ONLY: only },
+    place: /^ {2}ONLY=(\w+ STORE=\w+) /,
+    finding: /^ {2}FAILED: (?!an invariant was violated)(.*)/,
+  };
+}
 
 const random: Search = {
   name: 'seed',
@@ -51,18 +56,20 @@ const crashes: Search = {
 const guarded: Search = {
   name: 'guarded',
   program: 'test/simulation/guarded/main.ts',
-  args: ['--seeds=500', '--first'],
+  lane: 'extended',
+  args: [`--seeds=${guardSeeds}`, '--first'],
   place: /^seed (\d+): /,
   finding: /^seed \d+: (.*)/,
 };
 
 /** The searches to try, quickest first. */
 export function searchesFor({ likely, guards = false }: Pick<Defect, 'likely' | 'guards'>): readonly Search[] {
-  const first: Search = { ...everyScenario, env: { ...everyScenario.env, ...(likely && { ONLY: likely }) } };
+  const core: Search = { ...scenarios(likely), lane: 'core', args: ['--core'] };
   return [
     ...(guards ? [guarded] : []),
-    ...(likely === undefined ? [] : [first]),
-    everyScenario,
+    core,
+    ...(likely === undefined ? [] : [scenarios(likely)]),
+    scenarios(),
     random,
     exhaustive,
     crashes,
