@@ -26,7 +26,7 @@ node() {
 go() {
   version=$(command go env GOVERSION 2>/dev/null | sed 's/^go//')
   if [ -z "$version" ] || ! at_least "$version" 1.26.0; then
-    lacks "Go 1.26.0 or newer is required (found: ${version:-none}), to build the Kubernetes control plane and the Raft store that the demo and the end-to-end tests run on: https://go.dev/dl"
+    lacks "Go 1.26.0 or newer is required (found: ${version:-none}), to build the stores and tools that the demo and the longer tests use: https://go.dev/dl"
   fi
 }
 
@@ -45,4 +45,7 @@ namespaces() {
 }
 
 for requirement in "$@"; do "$requirement"; done
+case "$missing $*" in
+  1*go*) printf '%s\n' '`make test` needs only Node.js, and runs the built operator through the same scale-down as the demo, on a simulated cluster. `make plugin` needs no more, and docs/pictures/demo.svg is a recording on real servers.' >&2 ;;
+esac
 exit $missing

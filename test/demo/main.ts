@@ -27,7 +27,7 @@ try {
   screen.chapter('Setup');
   screen.text(
     process.env['NODE'] === 'real'
-      ? 'Running on two real nodes: kubelet and containerd run every pod, including the operator.'
+      ? 'Running on two real nodes: kubelet and containerd run every pod, including the operator. The first run builds them and Kubernetes, which takes over 12 minutes on two cores. Omit NODE=real to avoid that.'
       : 'The control plane is real, and each pod is a local process. As root on Linux, `make demo NODE=real` uses two real nodes.',
   );
   screen.gap();

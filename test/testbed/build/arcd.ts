@@ -16,8 +16,9 @@ export async function buildArcd(log: (line: string) => void): Promise<string> {
   for (const name of globSync(['**/*.go', 'go.mod', 'go.sum'], { cwd: MODULE, exclude: ['**/*_test.go'] }).toSorted()) {
     hash.update(`\0${name}\0`).update(readFileSync(join(MODULE, name)));
   }
-  const folder = await cachedFolder(`arcd-${hash.digest('hex').slice(0, 16)}`, log, (staging, signal) =>
-    goBuild(MODULE, ['-trimpath', '-o', join(staging, 'arcd'), '.'], 'arcd', log, signal, STATIC),
-  );
+  const folder = await cachedFolder(`arcd-${hash.digest('hex').slice(0, 16)}`, log, (staging, signal) => {
+    log('building the Arc emulator, once: about a minute on two cores');
+    return goBuild(MODULE, ['-trimpath', '-o', join(staging, 'arcd'), '.'], 'arcd', log, signal, STATIC);
+  });
   return join(folder, 'arcd');
 }

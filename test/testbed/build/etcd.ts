@@ -33,6 +33,7 @@ export async function buildEtcd(version: EtcdVersion, log: (line: string) => voi
     `etcd-${version}-${hash.digest('hex').slice(0, 16)}`,
     log,
     async (staging, signal) => {
+      log(`building etcd ${version}, once: about 2 minutes on two cores`);
       const flags = ['-trimpath', `-modfile=${file}`, '-o', join(staging, 'etcd')];
       await goBuild(MODULE, [...flags, '.'], `etcd ${version}`, log, signal);
       symlinkSync('etcd', join(staging, 'etcdctl'));

@@ -40,7 +40,7 @@ async function recipe(): Promise<{ readonly name: string; readonly flags: string
 async function build(log: (line: string) => void): Promise<string> {
   const { name, flags, modules } = await recipe();
   return cachedFolder(name, log, async (folder, signal) => {
-    log('building the Kubernetes control plane from source, once: about 10 minutes on two cores');
+    log('building the Kubernetes control plane from source, once: about 12 minutes on two cores');
     await goBuild(MODULE, [...flags, '-o', `${folder}/`, ...tools(modules)], 'the control plane', log, signal);
     // The etcd program's package is called `server`.
     renameSync(join(folder, 'server'), join(folder, 'etcd'));
