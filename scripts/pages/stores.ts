@@ -72,7 +72,7 @@ ${byStore(['Tested range', 'Real servers', 'Recordings', 'Source'], ({ versions 
   sources[type].read,
 ])}
 
-- **Real servers** run as pods in the end-to-end tests. The other stores are emulated there by a test node that uses the same Raft library.
+- **Real servers** run as pods in the end-to-end tests, [the newest most thoroughly](../reference/limits.md#tested-versions). The other stores are emulated there by a test node that uses the same Raft library.
 - **Recordings** are responses of real servers, which the driver tests replay.
 - **Source** means that the handlers the operator calls were compared between those releases, but not run.
 
