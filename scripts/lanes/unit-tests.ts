@@ -33,5 +33,6 @@ export const isolatedUnitTests: Step = jest('unit tests: each file in isolation'
 });
 
 function inOneSandbox(name: string, group: Group, args: readonly string[] = []): Step {
-  return jest(name, 'shared', { env: { GROUP: group }, args: [...args, '--verbose=false'] });
+  // Jest ends its workers, but would wait forever for a socket that a failed test has left in its own process.
+  return jest(name, 'shared', { env: { GROUP: group }, args: [...args, '--forceExit', '--verbose=false'] });
 }

@@ -11,6 +11,9 @@ import { filesOf } from './groups.ts';
 // `describe` cannot await an import. It keeps the hooks of each file to that file's tests.
 const load = createRequire(import.meta.url);
 
+// Each of these registers its cleanup when it is loaded. Inside a `describe`, that would serve only the first file.
+for (const fake of ['cli/fakes/fake-cluster', 'cli/fakes/fake-nats', 'messaging/fake-server']) load(`../${fake}.ts`);
+
 for (const file of filesOf(process.env['GROUP'])) {
   describe(file, () => {
     load(join(import.meta.dirname, '../..', file));
