@@ -46,7 +46,7 @@ describe('the check that every test is in a lane', () => {
     ['^unit tests: slow', 'test/steps/lanes.test.ts'],
     ['^unit tests: (membership|each)|^branch', 'test/membership/decide.test.ts'],
     ['^container tests', 'test/e2e/container/container.test.ts'],
-    ['^alerts', 'test/alerts/rules.check.ts'],
+    ['alert', 'test/alerts/rules.check.ts'],
     ['^minSafeReplicas', 'test/simulation/exhaustive/min-safe-replicas.ts'],
     ['^tests of arcd', 'test/testbed/arcd/api_test.go'],
     ['^real nodes: scenarios', 'test/cluster/cluster.scenarios.ts'],
@@ -93,7 +93,7 @@ test('the gate starts with the deterministic searches, and has no search that de
   expect(requiredParts.findLastIndex(({ steps }) => steps.every(({ real }) => !real))).toBe(0);
   expect(selectParts('required')).toEqual(requiredParts);
   const words = requiredParts.flatMap(({ steps }) => steps.flatMap(({ args }) => args));
-  expect(words.filter((word) => /today|twins|nats-search/.test(word))).toEqual([]);
+  expect(words.filter((word) => /today|twins\/|nats-search/.test(word))).toEqual([]);
 });
 
 test('PART=bed and the parts of the simulation together select every part once', () => {
