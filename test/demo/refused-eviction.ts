@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { budgetNameOf } from '../../src/api/disruption-guard.ts';
 import type { KubeObject } from '../testbed/kube-object.ts';
-import { expectNoHarm } from './expect-that.ts';
+import { expectNoHarm, expectThat } from './expect-that.ts';
 import { NAMESPACE, type Stage } from './stage.ts';
 
 const PERMISSION = 'config/rbac-disruption/cluster-role.yaml';
@@ -42,12 +42,12 @@ export async function refuseEviction(stage: Stage, name: string): Promise<void> 
   ];
   screen.command(`kubectl ${drain.join(' ')}`);
   const { stderr } = await bed.kubectl(drain, { kubeconfig });
-  const [, attempt, refusal] = /^(error when evicting .*?:) (Cannot evict pod .*)$/m.exec(stderr) ?? [];
-  expectNoHarm(refusal !== undefined, `the eviction of ${name} was refused`);
-  screen.output(`${attempt}\n${refusal}`);
-  await stage.show('uncordon', spec.nodeName);
   const after = await bed.kube.get<Pod>(ref);
   expectNoHarm(after.metadata.uid === metadata.uid && !after.metadata.deletionTimestamp, `${name} kept running`);
+  const [, attempt, refusal] = /^(error when evicting .*?:) (Cannot evict pod .*)$/m.exec(stderr) ?? [];
+  expectThat(refusal !== undefined, `the eviction of ${name} was refused`);
+  screen.output(`${attempt}\n${refusal}`);
+  await stage.show('uncordon', spec.nodeName);
 }
 
 /** Waits until Kubernetes has calculated this many allowed disruptions for the current budget. */
