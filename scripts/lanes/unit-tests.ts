@@ -8,8 +8,8 @@ import type { Step } from '../steps/step.ts';
 const root = RegExp.escape(join(import.meta.dirname, '../../'));
 
 export const sharedUnitTests: readonly Step[] = [
-  inOneSandbox('unit tests: the plugin, clients and models', 'others'),
   inOneSandbox('unit tests: membership, stores, controller', 'covered'),
+  inOneSandbox('unit tests: the plugin, clients and models', 'others'),
 ];
 
 /** The code that decides and sends removals needs 100% branch coverage. */

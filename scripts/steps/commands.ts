@@ -25,9 +25,9 @@ export function real(step: Step): Step {
 }
 
 /** A suite with real servers whose last argument is `flag` and a regular expression for the names of its cases. */
-export function realCases(name: string, program: readonly string[], flag: string, pattern = '.'): Step {
+export function realCases(name: string, program: readonly string[], flag: string): Step {
   return {
-    ...real(suite(name, ...program, `${flag}${pattern}`)),
+    ...real(suite(name, ...program, `${flag}.`)),
     only: (cases, step) => ({ ...step, args: [...program, `${flag}${cases.join('|')}`] }),
   };
 }
