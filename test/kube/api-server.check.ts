@@ -7,7 +7,7 @@ import { EventRecorder } from '../../src/kube/event-recorder.ts';
 import { KubeClient } from '../../src/kube/kube-client.ts';
 import { loadKubeConfig } from '../../src/kube/kube-config.ts';
 import type { KubeError } from '../../src/kube/kube-error.ts';
-import { field, type Identified } from '../../src/kube/kube-object.ts';
+import type { Identified } from '../../src/kube/kube-object.ts';
 import { defaultLeaseTimes, LeaseElector } from '../../src/kube/lease-elector.ts';
 import type { StoreEvent } from '../../src/kube/watch/object-store.ts';
 import { Reflector } from '../../src/kube/watch/reflector.ts';
@@ -181,7 +181,7 @@ async function checkLease(bed: Bed): Promise<void> {
   const second = join('second', stops[1].signal);
   await waitUntil('a renewal', wait, async () => {
     const lease = await client.get(leases, { namespace, name: 'check' });
-    return field(lease['spec'], 'renewTime') !== field(acquired['spec'], 'renewTime');
+    return lease['spec']?.renewTime !== acquired['spec']?.renewTime;
   });
   stops[0].abort();
   await first;
@@ -190,7 +190,7 @@ async function checkLease(bed: Bed): Promise<void> {
   await second;
   assert.deepEqual(emitted, ['first leads', 'first stopped', 'second leads', 'second stopped']);
   const given = (await client.get(leases, { namespace, name: 'check' }))['spec'];
-  assert.deepEqual([field(given, 'holderIdentity'), field(given, 'leaseTransitions')], [undefined, 1]);
+  assert.deepEqual([given?.holderIdentity, given?.leaseTransitions], [undefined, 1]);
   await client.close();
   step('a Lease is acquired, renewed, released and acquired by the next candidate');
 }
@@ -220,7 +220,7 @@ async function checkEvents(bed: Bed): Promise<void> {
   for (let repeat = 0; repeat < 3; repeat += 1) recorder.record(event);
   await recorder.flush(5_000);
   const [written] = (await client.list(events, { namespace, limit: 5 })).items;
-  assert.equal(field(written?.['series'], 'count'), 4);
+  assert.equal(written?.['series']?.count, 4);
   assert.deepEqual(log.lines, []);
   const { stdout } = await bed.kubectl(['describe', 'widget', 'w', '-n', namespace]);
   assert.match(stdout, /Warning\s+Checked\s+.*check\.dev\/operator/);

@@ -5,7 +5,7 @@ import { projectSet } from '../../src/controller/cache/projections.ts';
 import { bodyOf } from '../../src/kube/body.ts';
 import type { Writable } from '../../src/kube/body.ts';
 import type { KubeClient } from '../../src/kube/kube-client.ts';
-import { at, field, listAt, textAt } from '../../src/kube/kube-object.ts';
+import { listAt, textAt } from '../../src/kube/kube-object.ts';
 import type { KubeObject } from '../../src/kube/kube-object.ts';
 import type * as k8s from '../../src/kube/models.ts';
 import { leases, pods } from '../../src/kube/resource.ts';
@@ -22,17 +22,17 @@ const key = { namespace: 'db', name: 'a' };
 const pod = await client.get(pods, key);
 
 // Reads
-at(pod, 'status', 'podIP') satisfies string | undefined;
+pod.status?.podIP satisfies string | undefined;
 textAt(pod, 'metadata', 'labels', 'any-label');
-listAt(pod, 'spec', 'containers').map((container) => field(container, 'image'));
+listAt(pod, 'spec', 'containers').map((container) => container.image);
 // @ts-expect-error: a misspelled field
-field(pod, 'sepc');
+void pod.sepc;
 // @ts-expect-error: a misspelled nested field
-at(pod, 'status', 'podIp');
+void pod.status?.podIp;
 // @ts-expect-error: a misspelled step of a path
 textAt(pod, 'state', 'podIP');
 // @ts-expect-error: a misspelled field of a list item
-listAt(pod, 'spec', 'containers').map((container) => field(container, 'images'));
+listAt(pod, 'spec', 'containers').map((container) => textAt(container, 'images'));
 // @ts-expect-error: misspelled metadata
 void pod.metadata.deletionTimeStamp;
 // @ts-expect-error: a number is not text
@@ -40,18 +40,18 @@ textAt(pod, 'spec', 'priority');
 // @ts-expect-error: a map is not a list
 listAt(pod, 'spec', 'nodeSelector');
 // @ts-expect-error: a number is never equal to a string
-void (at(pod, 'spec', 'priority') === '1');
+void (pod.spec?.priority === '1');
 // @ts-expect-error: another kind
 projectSet(pod);
 // @ts-expect-error: JSON without a model
-field(json, 'spec');
+textAt(json, 'spec');
 // @ts-expect-error: an object of any kind has only metadata
-field(anyKind, 'spec');
+textAt(anyKind, 'spec');
 
 // The wire form
 textAt(pod, 'status', 'startTime');
 textAt(list, 'metadata', 'continue');
-at(schema, 'default');
+void schema.default;
 textAt(schema, 'x-kubernetes-list-type');
 // @ts-expect-error: the model's name for `continue`
 textAt(list, 'metadata', '_continue');

@@ -36,7 +36,7 @@ test.each([
   [{}, 'findings', 'has 0 keys'],
   [{ data: { canary: '' } }, 'findings', 'A user in Secret users has an empty password.'],
 ])('the Secret %j of the account users', async (secret, verdict, text) =>
-  expect(await resultOf('account users', () => secret)).toMatchObject({
+  expect(await resultOf('account users', () => secret && { metadata: {}, ...secret })).toMatchObject({
     verdict,
     message: expect.stringContaining(text),
   }),

@@ -117,7 +117,7 @@ const stepDefects = [
   }),
   defect('reservation ignores granted evictions', 'currentHealthy shows an eviction only later', '51i', {
     file: 'src/controller/budgets/budget.ts',
-    find: " - Object.keys(field(status, 'disruptedPods') ?? {}).length",
+    find: ' - Object.keys(status?.disruptedPods ?? {}).length',
     replace: '',
   }),
   defect('reservation trusts the cached budget', 'an eviction may follow the confirming reads', '51i', {
