@@ -29,6 +29,8 @@ export class StatefulSetController {
   /** Its caches. `hold` them to make it act on stale data. */
   readonly sets: CachedView<'statefulsets'>;
   readonly pods: CachedView<'pods'>;
+  /** A quota or an admission rule denies every new pod. */
+  isCreationForbidden = false;
   readonly #objects: Objects;
   readonly #random: Seeded;
   readonly #volumes: Volumes;
@@ -160,6 +162,8 @@ export class StatefulSetController {
   #carryOut(set: SetObject, { create, remove, failsOn }: Plan): void {
     const { namespace = '' } = set.metadata;
     for (const { ordinal, revision } of create) {
+      if (this.isCreationForbidden)
+        throw Refusal.of('Forbidden', 'pods', `${set.metadata.name}-${ordinal}`, 'is forbidden: exceeded quota');
       const template = this.#templates.get(revision) ?? set.spec.template;
       this.#objects.create('pods', podOf(set, ordinal, revision, template), actor);
       this.#throttledUntil =

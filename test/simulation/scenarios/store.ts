@@ -1,3 +1,4 @@
+import { unregisteredWriter } from '../oracles/progress/verdict.ts';
 import type { FaultSettings } from '../store/faults.ts';
 import type { StoreNode } from '../store/store-node.ts';
 import type { World } from '../world/world.ts';
@@ -74,6 +75,8 @@ export class Store {
 
   /** Makes the node campaign until it is the leader and every running voter follows it. */
   async leadBy(id: string): Promise<void> {
+    // An election would interrupt a join that has yet to reach the registry.
+    if (this.leader !== id) await this.#world.until(() => unregisteredWriter(this.#world) === undefined, 1_000);
     for (let attempt = 0; attempt < 20; attempt++) {
       if (this.leader !== id) this.node(id).raft.timeoutNow();
       if (await this.#world.until(() => this.#isFollowed(id), electionTimeout)) return;

@@ -1,6 +1,7 @@
 import { protectedOrdinals } from '../../../src/api/spec.ts';
 import type { ClusterObject, PodObject } from '../kubernetes/storage/objects-of.ts';
 import type { Oracles } from '../oracles/oracles.ts';
+import { unregisteredWriter } from '../oracles/progress/verdict.ts';
 import { votersOf } from '../store/raft/configuration.ts';
 import { cluster, namespace } from '../world/world.ts';
 import type { World } from '../world/world.ts';
@@ -116,6 +117,7 @@ function unrest(world: World): string | undefined {
     return 'the number of voters may still change';
   const ready = world.status.conditions?.find(({ type }) => type === 'Ready');
   if (ready?.status === 'True' || staysUnready(world)) return undefined;
+  if (ready?.reason === 'MemberMissing' && unregisteredWriter(world) !== undefined) return undefined;
   return `Ready is ${ready?.status}: ${ready?.reason}: ${ready?.message}`;
 }
 

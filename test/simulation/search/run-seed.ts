@@ -1,5 +1,6 @@
 import { Seeded } from '../engine/seeded.ts';
 import { Oracles } from '../oracles/oracles.ts';
+import { expectRightVerdict } from '../oracles/progress/verdict.ts';
 import type { Violation } from '../oracles/violation.ts';
 import { World } from '../world/world.ts';
 import { diskFault } from './classes/disks.ts';
@@ -114,6 +115,7 @@ async function runPassing(seed: number, { only, hazards = true }: SeedOptions): 
     if (!beyondRepair.has(end)) await expectDesiredSize(world, oracles);
     if (seed < 0) await expectUnblocked(world, oracles);
     if (seed < 0) await followRemedies(world, oracles);
+    await expectRightVerdict(world, oracles);
     if (isBroken()) end = 'violated';
   }
   return { world, oracles, end, happened };

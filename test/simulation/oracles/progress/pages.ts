@@ -10,7 +10,10 @@ const deadlines: Readonly<Record<Work['kind'], number>> = {
   scaling: 10 * minute,
   rollout: 10 * minute,
   start: 30 * minute,
+  'pod creation': 2 * minute,
+  join: 30 * minute,
   outage: 0,
+  hold: Infinity,
 };
 
 /** For a grace period, a poll, a break at either end, and the difference between two operators' clocks. */
@@ -28,6 +31,8 @@ export function missingPage(open: readonly OpenWork[], world: World): string | u
   if (down)
     return showsOutage(world) ? undefined : `${describe(down, world)}, but Ready has the reason ${readyReason(world)}`;
   const [first] = overdue;
+  if (first?.kind === 'pod creation' || first?.kind === 'join')
+    return readyOf(world)?.status === 'True' ? `${describe(first, world)}, but Ready is True` : undefined;
   return first && !stallOf(world) ? `${describe(first, world)}, but Stalled is not True` : undefined;
 }
 
@@ -40,7 +45,7 @@ export function resetAge(open: readonly OpenWork[], world: World): string | unde
 }
 
 /**
- * L7: a removal, a pod's deletion or a start calls for no user before its deadline. The status has shown an outage for
+ * L7: a removal, its hold, a pod's deletion, a join or a start calls for no user before its deadline. The status has shown an outage for
  * `shownDown` milliseconds, which pages after a minute.
  */
 export function earlyPage(open: readonly OpenWork[], shownDown: number, world: World): string | undefined {
@@ -53,13 +58,29 @@ export function earlyPage(open: readonly OpenWork[], shownDown: number, world: W
   return reason && `${describe(first, world)}, and the status already reports ${reason}`;
 }
 
+/** L7: a pod that is slow to start is not missing before its deadline. The status has said so for `shown` milliseconds. */
+export function earlyMissingMember(open: readonly OpenWork[], shown: number, world: World): string | undefined {
+  const [first] = open;
+  const isInTime = open.every((work) => work.kind === 'join' && overdueBy(work, world) < -slack - minute);
+  if (!first || !isInTime || Math.min(shown, world.now - first.since) < minute) return undefined;
+  return `${describe(first, world)}, and the status already reports MemberMissing`;
+}
+
+export function showsMissingMember(world: World): boolean {
+  return readyReason(world) === 'MemberMissing';
+}
+
 /** The reasons of the critical alert `RaftClusterQuorumLost`. */
 export function showsOutage(world: World): boolean {
   return ['QuorumLost', 'NoLeader'].includes(readyReason(world) ?? '');
 }
 
-function readyReason({ raftCluster }: World): string | undefined {
-  return raftCluster?.status?.conditions?.find(({ type }) => type === 'Ready')?.reason;
+function readyReason(world: World): string | undefined {
+  return readyOf(world)?.reason;
+}
+
+function readyOf({ raftCluster }: World) {
+  return raftCluster?.status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
 function stallOf({ raftCluster }: World) {

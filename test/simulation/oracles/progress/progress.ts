@@ -1,7 +1,16 @@
 import type { World } from '../../world/world.ts';
 import { Health } from './health.ts';
-import { earlyPage, missingPage, overdueBy, resetAge, showsOutage } from './pages.ts';
+import {
+  earlyMissingMember,
+  earlyPage,
+  missingPage,
+  overdueBy,
+  resetAge,
+  showsMissingMember,
+  showsOutage,
+} from './pages.ts';
 import { lateRemoval } from './removals.ts';
+import { verdictLag, wrongVerdict } from './verdict.ts';
 import { Backlog, delayOf, type OpenWork } from './work.ts';
 
 /** Milliseconds between two samples of the world. */
@@ -9,7 +18,7 @@ const interval = 250;
 /** The `for` of `RaftClusterStalled`. Milliseconds. */
 const alertTime = 300_000;
 
-/** L5 to L7: while faults continue, dead members are removed, and every wait ends or calls for the user. */
+/** L5 to L7, V1 and V2: while faults continue, dead members are removed, every wait ends or calls for the user, and the verdict is right. */
 export class Progress {
   readonly #world: World;
   readonly #report: (rule: string, message: string) => void;
@@ -18,6 +27,9 @@ export class Progress {
   #open: readonly OpenWork[] = [];
   /** The last time at which the status showed no outage. */
   #shownUpAt = 0;
+  /** The last times at which the status showed no missing member, and at which its verdict fitted the world. */
+  #shownCompleteAt = 0;
+  #rightAt = 0;
 
   constructor(world: World, report: (rule: string, message: string) => void) {
     this.#world = world;
@@ -44,6 +56,11 @@ export class Progress {
     this.#check('L6', missingPage(open, world) ?? resetAge(open, world));
     if (!showsOutage(world)) this.#shownUpAt = world.now;
     this.#check('L7', earlyPage(open, world.now - this.#shownUpAt, world));
+    if (!showsMissingMember(world)) this.#shownCompleteAt = world.now;
+    this.#check('L7', earlyMissingMember(open, world.now - this.#shownCompleteAt, world));
+    const wrong = wrongVerdict(world);
+    if (!wrong) this.#rightAt = world.now;
+    else if (world.now - this.#rightAt > verdictLag) this.#report(wrong.rule, wrong.message);
     world.timeline.after(interval, () => this.#sample());
   }
 

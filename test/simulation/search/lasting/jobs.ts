@@ -1,5 +1,6 @@
 import type { Seeded } from '../../engine/seeded.ts';
 import { cluster, namespace, type StoreType, type World } from '../../world/world.ts';
+import { holdAndRelease, suspendAndChange } from './holds.ts';
 import { crashLoop, elections, failovers, hangs, type Recurring } from './recurring.ts';
 
 /** Work that the operator must finish or report, in a StatefulSet `arc` of five voters. */
@@ -35,10 +36,30 @@ export const jobs: readonly Job[] = [
   { name: 'job: guarded rollout', weight: 1, isGuarded: true, faults: withoutRollouts, begin: rollOut },
   { name: 'job: a dead store is scaled to 0 and back', weight: 2, faults: [failovers], begin: restartDead },
   { name: 'job: a store wakes slowly or never', weight: 1, faults: [failovers], begin: wake },
+  { name: 'job: a pod cannot be created', weight: 2, faults: [elections, failovers], begin: forbidPod },
+  { name: 'job: a pod joins slowly or never', weight: 1, faults: [elections, failovers], begin: joinSlowly },
+  { name: 'job: a long hold and its release', weight: 3, faults: [elections, failovers], begin: holdAndRelease },
+  { name: 'job: a suspension overlaps a change', weight: 4, faults: [elections, hangs], begin: suspendAndChange },
 ];
 
 function scaleDown(world: World, random: Seeded): void {
   world.kubernetes.users.scale(world.set('arc'), random.pick([3, 3, 3, 4]));
+}
+
+function forbidPod(world: World, random: Seeded): void {
+  const { sets: controller, users } = world.kubernetes;
+  controller.isCreationForbidden = true;
+  users.scale(world.set('arc'), random.pick([6, 7]));
+  if (random.chance(0.5))
+    world.timeline.after(random.between(30_000, 400_000), () => void (controller.isCreationForbidden = false));
+}
+
+function joinSlowly(world: World, random: Seeded): void {
+  const { kubelets, users } = world.kubernetes;
+  kubelets.hold(world.pod('arc-5'));
+  users.scale(world.set('arc'), random.pick([6, 7]));
+  if (random.chance(0.7))
+    world.timeline.after(random.between(60_000, 1_500_000), () => kubelets.release(world.pod('arc-5')));
 }
 
 function loseVolume(world: World): void {

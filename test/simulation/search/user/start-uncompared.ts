@@ -17,9 +17,13 @@ export async function startUncomparedVoter(world: World): Promise<boolean> {
   const spec = objects.get('statefulsets', namespace, name)?.spec;
   if (!spec || !quorumHasNewerPvcs(world, pod)) return false;
   world.counts.add('remedy followed: a voter is started for a comparison');
-  users.scale(world.set(name), Number(ordinal) - (spec.ordinals?.start ?? 0) + 1);
+  const setRange = (start: number, end: number): void =>
+    users.editSet(world.set(name), (now) => ({ ...now, ordinals: { start }, replicas: end - start }));
+  const start = spec.ordinals?.start ?? 0;
+  // The voter is below the range if ordinals.start was raised.
+  setRange(Math.min(start, Number(ordinal)), Math.max(start + spec.replicas, Number(ordinal) + 1));
   await world.until(() => world.status.dataCheck === undefined, patience);
-  users.scale(world.set(name), spec.replicas);
+  setRange(start, start + spec.replicas);
   return true;
 }
 
