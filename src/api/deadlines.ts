@@ -5,6 +5,8 @@ const minute = 60_000;
 /** The work that `status.waits` times. `after` is how long it may make no progress, in milliseconds. */
 export const waitKinds = {
   Start: { after: 30 * minute, from: 'the first desired pod', result: '`QuorumLost`' },
+  PodCreation: { after: 2 * minute, from: 'the StatefulSet could create the pod', result: '`MemberMissing`' },
+  Join: { after: 30 * minute, from: 'the creation of the pod, or of one before it', result: '`MemberMissing`' },
   PodDeletion: { after: 10 * minute, from: 'the scale-down, or the end of the grace period', result: '`Stalled`' },
   Removal: { after: 15 * minute, from: 'the end of the removal delay or of the hourly limit', result: '`Stalled`' },
   Request: { after: 10 * minute, from: 'the removal request', result: '`Stalled`' },
@@ -56,7 +58,7 @@ export const deadlines: Readonly<Record<Reason, readonly Deadline[]>> = {
   QuorumGuard: ['Removal'],
   TargetIsLeader: ['Removal'],
   TargetReplaced: ['Removal'],
-  ScalingUp: ['Start', 'Scaling', 'RaftClusterStateUnknown'],
+  ScalingUp: ['Start', 'PodCreation', 'Join', 'Scaling', 'RaftClusterStateUnknown'],
   ScalingDown: ['Scaling', 'Evacuation'],
   ScalingWaits: ['Scaling'],
   RolloutWaiting: ['Rollout', 'RaftClusterDisruptionBlocked'],

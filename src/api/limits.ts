@@ -12,6 +12,7 @@ export const limits = {
   /** Members in a status. A response that lists more is treated as invalid. */
   members: 64,
   absentees: 64,
+  waits: 136,
   /** Findings in a status, and the runs of text and the steps of each. */
   findings: 12,
   findingParts: 8,

@@ -192,7 +192,7 @@ const texts = {
   },
   MemberMissing: {
     meaning:
-      'A desired pod is not in the Raft configuration, although it should be a member by now, or it cannot start. After a replacement, it can also be a learner that is not promoted yet.',
+      'A desired pod is not in the Raft configuration, although it should be a member by now, or it cannot be created or start. It can also be a learner that is not promoted, or an Arc node that its leader has lost.',
     remedy:
       'Check the logs of the pod in the message. Pods must join on their own, unless spec.scaling.addMembers lets ' +
       'the operator add them (etcd only).',
@@ -221,10 +221,14 @@ const texts = {
   },
   VoterNotLive: {
     meaning:
-      'A voter whose pod is desired is not live, or on NATS stays behind in its streams. Quorum holds, and status.faultTolerance says how many more can fail.',
+      'A member whose pod is desired is not live, or on NATS stays behind in its streams. Quorum holds, and status.faultTolerance says how many more can fail.',
     remedy: 'Fix the pod in the message, which also gives the cause. Do not stop any other pod until it is back.',
   },
-  Healthy: { meaning: 'The cluster has a verified leader and a quorum of live voters.', remedy: '' },
+  Healthy: {
+    meaning:
+      'On Ready: every desired pod is a live member, every voter has a desired pod, and no work is unfinished. On QuorumHealthy: a quorum of live voters follows one leader.',
+    remedy: '',
+  },
   InSync: { meaning: 'No member is waiting to be removed, and every clustered pod is a member.', remedy: '' },
   ScaleDownPossible: { meaning: 'Every StatefulSet can be scaled down by one pod safely.', remedy: '' },
   NotBlocked: { meaning: 'No removal is blocked by a safety check.', remedy: '' },
@@ -235,7 +239,7 @@ const texts = {
   },
   ScalingUp: {
     meaning:
-      'The operator is scaling the StatefulSet up to spec.replicas. Each pod must become a live member before the ' +
+      'A desired pod has yet to join. With spec.replicas, each pod must become a live member before the ' +
       'next is added. On QuorumHealthy: the store is new or was scaled to 0, and too few of its pods have started for quorum.',
     remedy: '',
   },
@@ -287,5 +291,4 @@ export type Reason = keyof typeof texts;
 
 export const reasonTexts: Readonly<Record<Reason, Definition>> = texts;
 
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Object.keys forgets the keys of a literal
 export const reasons = Object.keys(texts) as readonly Reason[];

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 
 import { limits } from './limits.ts';
-import { reasons } from './reasons.ts';
+import { reasonTexts } from './reasons.ts';
+import type { Reason } from './reasons.ts';
 import { intern } from './recent-cache.ts';
 
 export const count = z.int32().min(0);
@@ -20,13 +21,16 @@ export const time = z.iso.datetime({ offset: true }).overwrite(intern);
 
 export const message = z.string().max(limits.text).overwrite(intern);
 
-/**
- * A reason from `reasons.ts`. The CRD validates only its format, so that an operator newer than the CRD can write its
- * status.
- */
-export const reason = z
+/** A newer version may have stored a reason that this one does not know. Such a reason permits nothing. */
+export type StoredReason = Reason | (string & {});
+
+export function isKnownReason(stored: StoredReason): stored is Reason {
+  return Object.hasOwn(reasonTexts, stored);
+}
+
+/** Only its format is validated, so that the CRD and a reader accept the reasons of a newer operator. */
+export const reason: z.ZodType<StoredReason, string> = z
   .string()
   .max(64)
   .regex(/^[A-Z][A-Za-z]*$/)
-  .overwrite(intern)
-  .pipe(z.enum(reasons));
+  .overwrite(intern);

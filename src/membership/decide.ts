@@ -1,4 +1,5 @@
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
+import { timersWhileSuspended } from './assess/absences.ts';
 import { assess } from './assess/assess.ts';
 import { buildContext } from './assess/build-context.ts';
 import type { DecisionOptions } from './assess/build-context.ts';
@@ -10,7 +11,7 @@ import { plan } from './plan/plan.ts';
 import { hasTimer, predictRemoval, requeueAt } from './requeue.ts';
 import { isAtRest } from './rest.ts';
 import type { Context } from './state/context.ts';
-import { newMemory } from './state/memory.ts';
+import { afterFailover, newMemory } from './state/memory.ts';
 import type { Memory } from './state/memory.ts';
 import { fenceWindow } from './state/verify-removal.ts';
 import { invalidSpecStatus, suspendedStatus } from './status/unpolled.ts';
@@ -103,13 +104,16 @@ function idle(status: RaftClusterStatus, memory: Memory): Decision<never> {
 /** The store cannot be queried, so a budget that exists is closed, and held pods stay held. */
 function invalidSpec(cause: string, context: Pick<Context, 'facts' | 'now' | 'memory'>): Decision<never> {
   const { facts, memory } = context;
-  return { ...idle(invalidSpecStatus(cause, context), memory), budgetChange: closing(facts) };
+  // Nothing shows a hibernation meanwhile. The stored silence does, because it is bound to generations.
+  const { silenceTimers } = afterFailover(memory);
+  return { ...idle(invalidSpecStatus(cause, context), { ...memory, silenceTimers }), budgetChange: closing(facts) };
 }
 
 function suspended(context: Pick<Context, 'facts' | 'settings' | 'now' | 'memory' | 'traits'>): Decision<never> {
   const { facts, memory } = context;
   const guard = suspendedGuard(knownMembers(facts, []), context);
-  return { ...idle(suspendedStatus(context, guard), memory), budgetChange: guard.change };
+  const absenceTimers = timersWhileSuspended(context);
+  return { ...idle(suspendedStatus(context, guard), { ...memory, absenceTimers }), budgetChange: guard.change };
 }
 
 /** A suspended RaftCluster still verifies the removal that is in flight. */

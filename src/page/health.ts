@@ -2,8 +2,8 @@ import type { Condition } from '../api/conditions.ts';
 import type { DecodedRaftCluster } from '../api/decode.ts';
 import { criticalDomain, liveVotersIn } from '../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
-import type { Reason } from '../api/reasons.ts';
 import { describeReplicaProblems } from '../api/replica-problems.ts';
+import type { StoredReason } from '../api/status-values.ts';
 import { counted } from '../api/text.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
@@ -90,7 +90,7 @@ export function badge(health: Health): Html {
 }
 
 /** Reasons whose message gives the same numbers. */
-const reasonsWithCounts: ReadonlySet<Reason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
+const reasonsWithCounts: ReadonlySet<StoredReason | undefined> = new Set(['QuorumLost', 'NoLeader', 'VoterNotLive']);
 
 /**
  * `3 of 3 voters live, quorum 2: tolerates 1 failure.` Undefined if unknown, or if the health message already says so.

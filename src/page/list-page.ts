@@ -96,7 +96,7 @@ function nextCheckNote(members: readonly MemberRow[], now: number): Content {
       return left <= 0 ? [] : [{ label: labelOf(member), left }];
     })
     .toSorted((a, b) => a.left - b.left);
-  return next && html`<p class="next">Next check of ${next.label} in ${formatDuration(next.left)}.</p>`;
+  return next && html`<p class="next">The wait for ${next.label} ends in ${formatDuration(next.left)}.</p>`;
 }
 
 function summary(ranked: readonly Ranked[]): Html {

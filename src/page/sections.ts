@@ -3,6 +3,8 @@ import { describeTolerances } from '../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../api/raftcluster.ts';
 import { reasonTexts } from '../api/reasons.ts';
 import type { Reason } from '../api/reasons.ts';
+import type { StoredReason } from '../api/status-values.ts';
+import { isKnownReason } from '../api/status-values.ts';
 import { labelOf } from '../api/text.ts';
 import { classesOf, describeQuorum } from './health.ts';
 import type { Health } from './health.ts';
@@ -83,7 +85,7 @@ function memberRow(member: MemberRow, { status, delay, podState, now }: MemberLi
     <svg aria-hidden="true" width="28" height="28" viewBox="0 0 32 32">${glyph(shapeOf(member), state, part)}</svg>
     <h3>${labelOf(member)}${podNote(member, podState)}</h3>
     <p class="is">${describeMemberState(member, status, now)}${term}${suffrage !== 'Voter' && ', non-voter'}</p>
-    <p class="verdict">${verdict !== reason && `${verdict}: `}${reasonName(reason)} ${since(member.since, now)}</p>
+    <p class="verdict">${verdict !== reason && `${verdict}: `}${causeName(reason)} ${since(member.since, now)}</p>
     ${placeNote(member)}
   </div>`;
 }
@@ -224,7 +226,7 @@ export function leftovers({ leftovers: cleaned = [], decommissioned = [] }: Raft
 }
 
 /** Reasons whose messages only repeat the quorum line, the members and the StatefulSet table. */
-const routine: readonly Reason[] = [
+const routine: readonly StoredReason[] = [
   'Healthy',
   'InSync',
   'DeadVoterPending',
@@ -248,7 +250,7 @@ export function conditionList(status: RaftClusterStatus, health: Health, now: nu
           (condition) =>
             html`<div>
               <dt>${condition.type}: ${condition.status} ${since(condition.lastTransitionTime, now)}</dt>
-              <dd>${reasonName(condition.reason)}</dd>
+              <dd>${causeName(condition.reason)}</dd>
               ${isNew(condition) && html`<dd class="why">${linked(condition.message)}</dd>`}
             </div>`,
         )}
@@ -262,9 +264,5 @@ function reasonName(reason: Reason): Html {
 }
 
 function causeName(cause: string): Content {
-  return isReason(cause) ? reasonName(cause) : cause;
-}
-
-function isReason(cause: string): cause is Reason {
-  return Object.hasOwn(reasonTexts, cause);
+  return isKnownReason(cause) ? reasonName(cause) : cause;
 }

@@ -85,9 +85,9 @@ describe('other invalid status fields are dropped', () => {
     expect(statusOf({ ...fullStatus, [field]: value })).toEqual(others);
   });
 
-  test('entry by entry in a list', () => {
+  test('entry by entry in a list, but not for a reason of a newer version', () => {
     const status = statusOf({ ...fullStatus, ...futureStatus });
-    expect(status).toEqual({ ...fullStatus, members: [] });
+    expect(status).toEqual({ ...fullStatus, members: futureStatus['members'] });
   });
 });
 

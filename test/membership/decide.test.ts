@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
+import { isKnownReason } from '../../src/api/status-values.ts';
 import { decide } from '../../src/membership/decide.ts';
-import { reasons } from '../../src/api/reasons.ts';
 import { cluster, scaledDown } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 import type { Action, Confirmed } from '../../src/membership/model/action.ts';
@@ -243,7 +243,7 @@ describe('deciding again a moment later', () => {
         const world = worldOf(...given).settled();
         const { status, removal } = world.freshReconcile();
         const emitted = [...(status.members ?? []), ...(status.conditions ?? [])].map(({ reason }) => reason);
-        expect(emitted.filter((reason) => !reasons.includes(reason))).toEqual([]);
+        expect(emitted.filter((reason) => !isKnownReason(reason))).toEqual([]);
         if (removal) expect(status).toMatchObject({ leader: removal.leader.memberId });
       }),
       { numRuns: 300 },

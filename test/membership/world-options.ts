@@ -26,5 +26,5 @@ export type GivenFacts = Partial<
 > & {
   readonly isGuardLifted?: boolean;
   readonly deleting?: boolean;
-  readonly invalid?: string;
+  readonly invalid?: string | undefined;
 };

@@ -182,7 +182,7 @@ describe('the list', () => {
   test('names every member in the title of its picture', () => {
     const { text } = render('/', {}, [state('settling')]);
     expect(text).toContain('<title>5 members: 2 waiting to be removed; arc-0 leader; 2 live</title>');
-    expect(words(text)).toContain('Next check of arc-4 in 8s.');
+    expect(words(text)).toContain('The wait for arc-4 ends in 8s.');
   });
 
   test('shows ten thousand RaftClusters in pages of a hundred', () => {

@@ -1671,12 +1671,12 @@ spec:
                       - deadline
                     properties:
                       kind:
-                        description: One of Start, PodDeletion, Removal, Request, Evacuation, Scaling, Rollout, Replacement.
+                        description: One of Start, PodCreation, Join, PodDeletion, Removal, Request, Evacuation, Scaling, Rollout, Replacement.
                         type: string
                         minLength: 1
                         maxLength: 64
                       member:
-                        description: ID of the member, if the work concerns one. For a replacement, the name of its pod.
+                        description: ID of the member, if the work concerns one. For a replacement or a join, the name of its pod.
                         type: string
                         minLength: 1
                         maxLength: 256
@@ -1702,6 +1702,12 @@ spec:
                         minimum: 0
                         maximum: 2147483647
                         format: int32
+                      heldSince:
+                        description:
+                          Since when an outage, or a setting such as Observe mode, has held the work. After a hold of five minutes or
+                          more, the deadline starts again.
+                        type: string
+                        format: date-time
                 leftovers:
                   description: Former members whose leftover records in the store were cleaned up.
                   type: array

@@ -96,11 +96,14 @@ async function watchRaftCluster(session: Session, name: string): Promise<never> 
   }
 }
 
-/** Without the lines of logs, which change while nothing else does. */
+/** Without the lines of logs and the countdowns, which change while nothing else does. */
 function shapeOfReport({ findings, ...rest }: Report): string {
-  const isFromLog = ({ source, cause }: Finding) =>
-    source === 'Log' || cause === 'CauseUnknown' || cause === 'ErrorsLogged';
-  return JSON.stringify([rest, findings.map((finding) => (isFromLog(finding) ? finding.cause : finding))]);
+  const isVolatile = ({ source, cause }: Finding) =>
+    source === 'Log' ||
+    cause === 'CauseUnknown' ||
+    cause === 'ErrorsLogged' ||
+    (source === 'Remark' && cause === 'Settling');
+  return JSON.stringify([rest, findings.map((finding) => (isVolatile(finding) ? finding.cause : finding))]);
 }
 
 function print({ terminal, clock, output, isWide }: Session, report: Report): void {

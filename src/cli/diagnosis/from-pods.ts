@@ -27,11 +27,11 @@ import type { ReportFinding } from './findings.ts';
 import { byName, dataRisks, memberReport, outdatedFindings, withoutResponders } from './members.ts';
 import type { Response } from './members.ts';
 import { podCauses, repairs, runningElsewhere } from './pod-causes.ts';
-import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { replicaFindings } from './replicas.ts';
 import type { DraftReport } from './report.ts';
+import { standingReport } from './standings.ts';
 import { startFindings } from './vault-setup.ts';
 import { conclude, faultsIn, toleranceGain } from './headlines.ts';
 
@@ -64,11 +64,12 @@ export function diagnosisFromPods(
   const sealedPods = [...context.raft.newest].flatMap(([pod, { result }]) =>
     failureOf(result) === 'sealed' ? pod : [],
   );
-  const outsiders = outsidersOf(status, snapshot, type);
+  const standings = standingReport(status, snapshot, context.settings);
+  const { outsiders } = standings;
   const conclusion = conclude(status, members, snapshot, {
     sealedPods,
     downPods: [...down.keys()],
-    outsiders,
+    standings,
     readFailure: readFailureOf(inspection),
     hasUncomparedCopies: whyNotCompared(context) !== undefined,
   });
@@ -105,11 +106,12 @@ export function diagnosisFromPods(
   const remarks = [
     ...certificateFindings(status, causes),
     ...(unsupported === undefined || isUnsupportedSaid ? [] : [found('Remark', 'StoreUnsupported', unsupported)]),
-    ...outsiderRemarks(outsiders),
     ...toleranceGain(conclusion),
     ...outdatedFindings(snapshot),
   ];
-  const findings = ranked([...causes, ...remarks]).map((finding) => withVia(finding, viaStatefulSets(given)));
+  const findings = ranked([...causes, ...standings.findings, ...remarks]).map((finding) =>
+    withVia(finding, viaStatefulSets(given)),
+  );
   return { ...about, ...conclusion, ...(unsupported !== undefined && { unsupported }), findings };
 }
 

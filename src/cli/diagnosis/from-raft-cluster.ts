@@ -18,12 +18,12 @@ import { byName, memberReport, outdatedFindings, responds, withoutResponders } f
 import type { MemberReport, Response } from './members.ts';
 import { offlineStreamsHint } from './offline-streams.ts';
 import { operationOf } from './operation.ts';
-import { outsiderRemarks, outsidersOf } from './outsiders.ts';
 import { failureFindings, podFailures } from './pod-failure.ts';
 import type { PodFailure } from './pod-failure.ts';
 import { streamFindings } from './replicas.ts';
 import { conditionOf } from './report.ts';
 import type { DraftReport } from './report.ts';
+import { standingReport } from './standings.ts';
 import type { StoredCluster } from './stored-cluster.ts';
 import { findAmong, memberFinding, quoted, storedFindings } from './stored-findings.ts';
 import { unsealFindings } from './vault-setup.ts';
@@ -37,7 +37,8 @@ export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snaps
   const { name, spec, status } = cluster;
   const rows = status.members ?? [];
   const sealedPods = (status.absentees ?? []).filter(({ selfReport }) => selfReport === sealed).map(({ pod }) => pod);
-  const down = podFailures(snapshot, settingsOf(snapshot.namespace, spec));
+  const settings = settingsOf(snapshot.namespace, spec);
+  const down = podFailures(snapshot, settings);
   const members = rows
     .map((row) => ({
       ...memberReport(row, status, snapshot, responseIn(row, down)),
@@ -47,11 +48,12 @@ export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snaps
   const { namespace } = snapshot;
   const operation = operationOf({ ...cluster, namespace });
   const { state: guardState, problem } = operation.disruptionGuard;
-  const outsiders = outsidersOf(status, snapshot, spec.store.type);
+  const standings = standingReport(status, snapshot, settings);
+  const { outsiders } = standings;
   const conclusion = conclude(status, members, snapshot, {
     sealedPods,
     downPods: [...down.keys()],
-    outsiders,
+    standings,
     guard: problem && guardState,
   });
   const stored = storedFindings({ ...cluster, namespace });
@@ -71,7 +73,6 @@ export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snaps
   const remarks = [
     ...stored.filter(({ source }) => source === 'Remark'),
     ...certificateFindings(status, causes),
-    ...outsiderRemarks(outsiders),
     ...offlineStreamsHint({ namespace, spec }, members, down),
     ...toleranceGain(conclusion),
     ...outdatedFindings(snapshot).map((finding) => withVia(finding, viaRaftCluster(storeArgumentsOf(spec)))),
@@ -83,7 +84,7 @@ export function diagnosisFromRaftCluster(cluster: StoredCluster, snapshot: Snaps
     statefulSets: spec.members.map(({ statefulSet }) => statefulSet),
     ...conclusion,
     ...staleness(cluster, namespace),
-    findings: ranked([...causes, ...remarks]),
+    findings: ranked([...causes, ...standings.findings, ...remarks]),
     operation,
     removals: (status.removals ?? []).slice(-shownRemovals).toReversed(),
   };
@@ -119,7 +120,13 @@ function podFindings(
       ? []
       : [[pod, missing ?? findAmong(stored, 'Pod', pod) ?? quoted('Pod', why, message, pod)] as const];
   });
-  return merged(inNameOrder(entries));
+  // A pod that does not exist, or whose member is listed, has no row there.
+  const rowless = stored
+    .filter(
+      ({ source, subjects }) => source === 'Membership' && !status.absentees?.some(({ pod }) => pod === subjects[0]),
+    )
+    .map((finding) => [finding.subjects[0] ?? '', finding] as const);
+  return merged(inNameOrder([...entries, ...rowless]));
 }
 
 /** Why members are not live, and their repairs. */

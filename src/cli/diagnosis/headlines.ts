@@ -17,14 +17,15 @@ import { otherPodsOf } from './members.ts';
 import type { MemberReport } from './members.ts';
 import { conditionOf, isHealthy } from './report.ts';
 import type { Counts, DraftReport } from './report.ts';
+import { describePods } from './standings.ts';
+import type { StandingReport } from './standings.ts';
 
 /** Findings that the member table cannot show, because they need no verified leader. */
 interface OtherFindings {
   readonly sealedPods: readonly string[];
   /** Desired pods whose store does not run. */
   readonly downPods: readonly string[];
-  /** Pods that cannot be queried, and can be neither members nor another cluster. */
-  readonly outsiders: ReadonlySet<string>;
+  readonly standings: StandingReport;
   /** The state of a disruption guard that needs attention. */
   readonly guard?: string | undefined;
   /** Why no pod could be read, if they all fail alike. */
@@ -38,8 +39,9 @@ export function conclude(
   status: RaftClusterStatus,
   members: readonly MemberReport[],
   snapshot: Snapshot,
-  { sealedPods, downPods, outsiders, guard, readFailure, hasUncomparedCopies }: OtherFindings,
+  { sealedPods, downPods, standings, guard, readFailure, hasUncomparedCopies }: OtherFindings,
 ): Counts & Pick<DraftReport, 'headlines' | 'certificates' | 'members' | 'otherPods'> {
+  const { outsiders, shortfall } = standings;
   const counts = countsOf(status, members);
   const sealed = [
     ...new Set([...sealedPods, ...members.flatMap(({ state, pod = '' }) => (state === 'sealed' ? pod : []))]),
@@ -48,16 +50,20 @@ export function conclude(
     ...(hasExpiredCertificate(status) ? ['A certificate has expired.'] : []),
     ...clusterFindings(status),
     ...memberFindings(members),
-    ...podFinding('sealed', sealed),
-    ...podFinding(
+    ...describePods('sealed', sealed),
+    ...describePods(
       'with unhealthy streams',
       members.flatMap(({ name, replicaProblem }) => (replicaProblem === undefined ? [] : name)),
     ),
-    ...podFinding(
+    ...describePods(
       'not running',
       downPods.filter((name) => !members.some(({ pod }) => pod === name)),
     ),
-    ...podFinding('not joined', unjoinedPods(status, snapshot)),
+    ...describePods(
+      'not joined',
+      unjoinedPods(status, snapshot).filter((pod) => !outsiders.has(pod)),
+    ),
+    ...standings.faults,
   ];
   const unknown = members.filter(({ state }) => state === 'unknown').length;
   // Such a pod may lead a second cluster.
@@ -75,6 +81,8 @@ export function conclude(
     ...(hasLeader && unqueried.length > 0 ? [`Cannot query ${unqueried.map(({ pod }) => pod).join(', ')}.`] : []),
     ...(hasUncomparedCopies ? ['Cannot compare the copies of the streams.'] : []),
   ];
+  if (findings.length + unknowns.length === 0 && guard === undefined && shortfall !== undefined)
+    unknowns.push(shortfall);
   // Blocked evictions follow from any other problem.
   const isImplied = guard === 'EvictionsBlocked' && findings.length + unknowns.length > 0;
   const ofGuard = { verdict: 'findings', ...(!isImplied && { text: `Disruption guard: ${guard}.` }) } as const;
@@ -146,11 +154,6 @@ function unjoinedPods({ absentees = [] }: RaftClusterStatus, { sets }: Snapshot)
   return absentees.filter(({ pod, why }) => why === 'NotClustered' && isDesired(pod)).map(({ pod }) => pod);
 }
 
-function podFinding(what: string, pods: readonly string[]): readonly string[] {
-  const names = pods.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(', ');
-  return pods.length > 0 ? [`${counted(pods.length, 'pod')} ${what}: ${names}.`] : [];
-}
-
 const faultHeadlines: Readonly<Record<string, string>> = {
   QuorumLost: 'Quorum is lost.',
   NoLeader: 'There is no leader.',
@@ -186,7 +189,9 @@ export function faultsIn(status: RaftClusterStatus): readonly Fault[] {
 function clusterFindings(status: RaftClusterStatus): readonly string[] {
   return faultsIn(status).map(({ source, condition: { type, reason } }) => {
     if (source === 'QuorumUnknown') return 'Quorum is probably lost.';
-    return source === 'Membership' ? 'A pod is not a member.' : (faultHeadlines[reason] ?? `${type}: ${reason}.`);
+    if (source !== 'Membership') return faultHeadlines[reason] ?? `${type}: ${reason}.`;
+    const isListed = status.findings?.some(({ cause }) => cause === 'NotRegistered' || cause === 'NotPromoted');
+    return `A pod is not a ${isListed === true ? 'full ' : ''}member.`;
   });
 }
 

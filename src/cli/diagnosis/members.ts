@@ -5,6 +5,7 @@ import { sentences } from '../../api/advice/text.ts';
 import { placementOf } from '../../api/failure-domains.ts';
 import type { Placement } from '../../api/failure-domains.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { isKnownReason } from '../../api/status-values.ts';
 import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
@@ -164,7 +165,7 @@ function stateOf(
   // Only the leader knows which members run, so with a leader elsewhere any of them may be there too.
   const mayRunElsewhere =
     response === 'elsewhere' || (status.conditions ?? []).some((each) => each.reason === 'LeaderUnmanaged');
-  const isInconclusive = inconclusiveReasons.has(reason) || isMisread || mayRunElsewhere;
+  const isInconclusive = inconclusiveReasons.has(reason) || !isKnownReason(reason) || isMisread || mayRunElsewhere;
   return { podStatus: 'scaled away', state: isInconclusive ? 'unknown' : 'dead' };
 }
 

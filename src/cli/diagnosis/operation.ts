@@ -3,7 +3,8 @@ import type { Diagnosed, Message } from '../../api/advice/message.ts';
 import { text } from '../../api/advice/text.ts';
 import type { Condition } from '../../api/conditions.ts';
 import type { RaftClusterSpec } from '../../api/raftcluster.ts';
-import { reasons, reasonTexts } from '../../api/reasons.ts';
+import { reasonTexts } from '../../api/reasons.ts';
+import { isKnownReason } from '../../api/status-values.ts';
 import type { ReportFinding } from './findings.ts';
 import { findAmong, quoted, storedFindings } from './stored-findings.ts';
 import type { StoredStatus } from './stored-findings.ts';
@@ -63,10 +64,9 @@ export function guardFinding({ state, problem, waiting }: Guard): ReportFinding 
 
 /** `DisruptionGuarded` is also True while the guard blocks evictions or holds a rollout. */
 export function needsAttention({ status, reason }: Condition): boolean {
-  return status !== 'True' || reason === 'EvictionsBlocked' || reason === 'RolloutWaiting';
+  return status !== 'True' || reason === 'EvictionsBlocked' || reason === 'RolloutWaiting' || !isKnownReason(reason);
 }
 
 export function remedyFor({ reason }: Condition): string | undefined {
-  const known = reasons.find((each) => each === reason);
-  return known && reasonTexts[known].remedy;
+  return isKnownReason(reason) ? reasonTexts[reason].remedy : undefined;
 }

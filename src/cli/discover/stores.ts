@@ -17,8 +17,6 @@ interface Profile {
   readonly identityPath?: string;
   /** For a store that generates a token when it is given none: what precedes it in the log, and the page about it. */
   readonly loggedToken?: { readonly label: string; readonly page: string };
-  /** Whether a container is configured so that it can neither join a cluster nor start one. */
-  readonly staysOutside?: (container: Container) => boolean;
   /** For a store with a client port. The plugin publishes to no other subjects. */
   readonly messaging?: {
     readonly readOnlySubjects: readonly string[];
@@ -38,12 +36,6 @@ const withoutRaftStorage = {
 export const profiles: Readonly<Record<StoreType, Profile>> = {
   Arc: {
     loggedToken: { label: 'Admin API token: ', page: 'docs/stores/arc.md#authentication' },
-    // Up to 26.09.1, the chart gives its compactor no Raft address, so it runs without clustering.
-    staysOutside: (container) =>
-      container.variable('ARC_CLUSTER_ROLE') === 'compactor' &&
-      ['ADVERTISE_ADDR', 'BOOTSTRAP'].every((name) => container.sourcesOf(`ARC_CLUSTER_RAFT_${name}`).length === 0) &&
-      container.configMaps.length === 0 &&
-      !container.runs(/ARC_CLUSTER_/),
     hints: (container) => {
       const seeds = container.variable('ARC_CLUSTER_SEEDS');
       // Every role lists the writers as its seeds.

@@ -17,7 +17,9 @@ import { settingsOf } from '../../membership/model/settings.ts';
 import type { Settings } from '../../membership/model/settings.ts';
 import type { Context } from '../../membership/state/context.ts';
 import { newMemory } from '../../membership/state/memory.ts';
+import type { Memory } from '../../membership/state/memory.ts';
 import { hasUnknownPod } from '../../membership/views/anonymous-members.ts';
+import { staleClaimGrace } from '../../membership/views/cluster-state.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HttpClient } from '../../ports/http.ts';
 import type { AdminNode, StoreDriver } from '../../stores/common/driver.ts';
@@ -59,7 +61,7 @@ export interface ObservedStore {
   readonly queriedAt: number;
 }
 
-/** Polls once with the operator's `Observer` and assesses the result with `decide`, whose action is discarded. */
+/** Polls with the operator's `Observer` and assesses the result with `decide`, whose action is discarded. */
 export async function observe(query: StoreQuery): Promise<ObservedStore> {
   const { spec, snapshot, scaling, clock } = query;
   const { traits } = drivers[spec.store.type];
@@ -85,8 +87,7 @@ export async function observe(query: StoreQuery): Promise<ObservedStore> {
     client: { get: async (resource, key) => query.api.get(resource, key) },
     clock,
   });
-  const memory = newMemory(cluster.uid, clock.now().monotonic, 0);
-  try {
+  const poll = async (memory: Memory): Promise<ObservedStore> => {
     const { observation } = await observer.cached(cluster, access, memory, new AbortController().signal);
     const facts = { ...observation, cluster: { ...observation.cluster, settings } };
     const environment = { traits, holder: cluster.uid };
@@ -97,6 +98,17 @@ export async function observe(query: StoreQuery): Promise<ObservedStore> {
       context,
       queriedAt: Math.min(now.monotonic, ...context.raft.views.map(({ queriedAt }) => queriedAt)),
     };
+  };
+  const memory = newMemory(cluster.uid, clock.now().monotonic, 0);
+  try {
+    const first = await poll(memory);
+    const { staleClaims } = first.context.memory;
+    const isUndecided = staleClaims.size > 0 && first.context.state.problem?.reason === 'ViewsDisagree';
+    // A run that changes the store polls again by itself, with fresh pods.
+    if (!isUndecided || query.status) return first;
+    // Only a second poll tells a former leader from that of a second cluster.
+    await clock.sleep(staleClaimGrace);
+    return await poll({ ...memory, staleClaims });
   } finally {
     await http.close();
   }

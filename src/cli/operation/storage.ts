@@ -32,7 +32,7 @@ export async function readStorage(
   const pathsIn = (spec: k8s.PodSpec | undefined, named?: string) => {
     const server = Container.allIn(spec).find(({ name }) => name === container.name);
     // The template may have renamed the container.
-    return server ? dataPathsOf(type, server, named) : locateData(type)(spec);
+    return server ? dataPathsOf(type, server, spec, named) : locateData(type)(spec);
   };
   const [ofPod, ofTemplate] = await Promise.all(
     [pod.spec, podSpec].map(async (spec) => configuredDataDirectory(api, workload, spec)),

@@ -15,9 +15,11 @@ export class LastingRisk {
   }
 
   /** The message to warn with, at the first reconcile at which `VoterNotLive` has outlasted a restart. */
-  review(key: string, { conditions }: RaftClusterStatus): string | undefined {
+  review(key: string, { conditions, members = [] }: RaftClusterStatus): string | undefined {
     const ready = conditions?.find(({ type }) => type === 'Ready');
-    if (ready?.reason !== 'VoterNotLive') {
+    const impaired = members.filter(({ live, replicaProblem }) => !live || replicaProblem !== undefined);
+    const isOfNonVoters = impaired.length > 0 && impaired.every(({ suffrage }) => suffrage !== 'Voter');
+    if (ready?.reason !== 'VoterNotLive' || isOfNonVoters) {
       this.forget(key);
       return undefined;
     }

@@ -4,7 +4,7 @@ import { describeCertificate } from '../../api/advice/certificates.ts';
 import { dueCertificates } from '../../api/certificates.ts';
 import type { CertificateStatus } from '../../api/certificates.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
-import type { Reason } from '../../api/reasons.ts';
+import type { StoredReason } from '../../api/status-values.ts';
 import { counted, labelOf } from '../../api/text.ts';
 import type { EventNote } from '../../kube/event-object.ts';
 import { matchesEntry } from '../../membership/model/identity.ts';
@@ -14,7 +14,7 @@ import { guardFailed, rolloutsHandedOver } from './guard-events.ts';
 
 /** An event without the reference to its RaftCluster. */
 interface StatusEvent extends Omit<EventNote, 'regarding'> {
-  readonly reason: Reason;
+  readonly reason: StoredReason;
   /** Log fields that identify the member or removal. */
   readonly about?: object;
 }
@@ -102,7 +102,7 @@ function removalBegun({ removal: before }: RaftClusterStatus, status: RaftCluste
 }
 
 /** Reasons that produce a warning even if the verdict is not Blocked. */
-const warningReasons: ReadonlySet<Reason> = new Set(['RemovalUnconfirmed', 'BudgetSpent', 'MayHaveLostDisk']);
+const warningReasons: ReadonlySet<StoredReason> = new Set(['RemovalUnconfirmed', 'BudgetSpent', 'MayHaveLostDisk']);
 
 /** Reports a member whose removal delay or evacuation begins, or whose removal is held up for a reason that needs attention. */
 function verdictsChanged(before: RaftClusterStatus, after: RaftClusterStatus): readonly StatusEvent[] {
@@ -177,7 +177,7 @@ function marginChanged(before: RaftClusterStatus, after: RaftClusterStatus): rea
   const [was, is] = [before, after].map(({ conditions }) => conditions?.find(({ type }) => type === 'Ready'));
   if (!is || is.reason === was?.reason) return [];
   const action = 'Observe';
-  const isOver = was?.reason === 'VoterNotLive' && is.reason === 'Healthy';
+  const isOver = ['VoterNotLive', 'RolloutWaiting', 'ScalingUp'].includes(was?.reason ?? '') && is.reason === 'Healthy';
   return isOver || is.reason === 'VoterNotLive'
     ? [{ type: 'Normal', reason: is.reason, action, note: is.message }]
     : [];

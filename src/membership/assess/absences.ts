@@ -9,7 +9,7 @@ import type { RaftState } from '../views/raft-state.ts';
 import { podName } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import type { Settings } from '../model/settings.ts';
-import { isGone, ordinalKey } from '../state/absence-timers.ts';
+import { idKey, isGone, ordinalKey } from '../state/absence-timers.ts';
 import type { Absence, AbsenceTimers } from '../state/absence-timers.ts';
 import { decommissionedPod, memberTarget, targetOf } from '../state/target.ts';
 
@@ -82,6 +82,19 @@ export function absencesIn(
   }
   for (const key of lostDisksIn(context, before)) absences.set(key, diskAbsence);
   return absences;
+}
+
+/** A suspension only pauses the timers. Hibernation and a withdrawn entry of `spec.decommission` still end them. */
+export function timersWhileSuspended({
+  facts,
+  settings,
+  memory,
+}: Pick<Context, 'facts' | 'settings' | 'memory'>): AbsenceTimers {
+  if (isHibernating(facts, settings)) return new Map();
+  const timers = new Map(memory.absenceTimers);
+  for (const member of knownMembers(facts, []))
+    if (!settings.decommission.some((entry) => matchesEntry(entry, member))) timers.delete(idKey(member.id));
+  return timers;
 }
 
 /** A lost disk is not tied to a pod or StatefulSet, so their events do not reset its timer. */

@@ -35,8 +35,6 @@ export interface Absentee {
     | 'RejoinDelay';
   readonly message: Explanation;
   readonly inRange: boolean;
-  /** The pod is desired and should be a member by now. */
-  readonly isMissing: boolean;
 }
 
 /** `members` holds the names in the configuration, or the last known ones if no configuration was read. */
@@ -57,25 +55,12 @@ export function absenteesIn(context: Context, members: ReadonlySet<string>): rea
           withoutSeed(found, podOrdinal, context) ??
           withRestart(withCause(found, podOrdinal, context), pod, context))
         : found;
-    absentees.push({ pod, ...cause, inRange, isMissing: inRange && isMissing(pod, cause, context) });
+    absentees.push({ pod, ...cause, inRange });
   });
   return absentees.toSorted((a, b) => (a.pod < b.pod ? -1 : 1));
 }
 
 type Found = Pick<Absentee, 'why' | 'message'>;
-
-/** The causes for which a desired pod is still joining, or cannot join without help. */
-const strayCauses: ReadonlySet<string> = new Set(['Joining', 'OtherId', 'OldData', 'CrashLooping', 'Removed']);
-
-function isMissing(pod: string, { why }: Found, context: Context): boolean {
-  if (strayCauses.has(why)) return true;
-  if (why === 'Leaving' || why === 'RejoinDelay') return false;
-  const notRunning = whyNotRunning(pod, context);
-  if (notRunning) return notRunning.isStuck;
-  // Stores that readmit members also have pods that are meant to stay outside, such as Arc's compactor.
-  const mayStayOutside = context.traits.rejoins && (why === 'NotClustered' || !hasMemberSiblings(pod, context));
-  return !mayStayOutside && hasRunForLong(pod, context);
-}
 
 /** Such a pod was queried. If it hangs, the poll ended without its response. */
 function hasRunForLong(name: string, context: Context): boolean {

@@ -8,6 +8,7 @@ import { knownMembers } from '../model/identity.ts';
 import type { Context } from '../state/context.ts';
 import type { Unsettled } from '../state/memory.ts';
 import { isBeingRemoved, isVerified } from '../state/removal-progress.ts';
+import { lastingProblemOf } from '../state/replica-problems.ts';
 import { byRemovalOrder, leftoverTargets, memberTargets } from '../state/target.ts';
 import type { Target } from '../state/target.ts';
 import { absenteesIn } from './absentees.ts';
@@ -16,6 +17,8 @@ import type { Assessment } from './assessment.ts';
 import { assessMember } from './member-assessment.ts';
 import { setRows } from './min-safe-replicas.ts';
 import type { SetRow } from './min-safe-replicas.ts';
+import { isJoining, standingsOf } from './standings.ts';
+import type { Roster, Standings } from './standings.ts';
 
 /** The state of a cluster as the planner and the status see it. */
 export interface ClusterAssessment {
@@ -25,6 +28,7 @@ export interface ClusterAssessment {
   readonly next: Target | undefined;
   readonly assessments: readonly Assessment[];
   readonly absentees: readonly Absentee[];
+  readonly standings: Standings;
   readonly setRows: readonly SetRow[];
   readonly unsettled: Unsettled | undefined;
 }
@@ -34,8 +38,30 @@ export function assess(context: Context): ClusterAssessment {
   const assessments = shownMembers(context).map((member) => assessMember(member, context, next));
   const ended = withFinishedRemoval(context);
   const absentees = absenteesIn(ended, new Set(assessments.map(({ target }) => target.name)));
-  const unsettled = unsettledIn(context, assessments, absentees);
-  return { context: ended, next, assessments, absentees, setRows: setRows(ended), unsettled };
+  const standings = standingsOf({ members: assessments.map((each) => rosterRow(each, ended)), absentees }, ended);
+  const unsettled = unsettledIn({ context, assessments, absentees, standings });
+  return { context: ended, next, assessments, absentees, standings, setRows: setRows(ended), unsettled };
+}
+
+function rosterRow({ target, suffrage, live, refusal }: Assessment, context: Context): Roster['members'][number] {
+  const { id, name, podOrdinal } = target;
+  const { state, raft } = context;
+  // A member that keeps no data sends the leader no changes of it.
+  const isUnregistered =
+    live &&
+    state.leader?.view.unregistered?.has(id) === true &&
+    !raft.views.some(({ view }) => view.keepsNoData?.has(id));
+  return {
+    id,
+    name,
+    statefulSet: podOrdinal?.set,
+    ordinal: podOrdinal?.ordinal,
+    suffrage,
+    live,
+    verdict: refusal.verdict,
+    replicaProblem: lastingProblemOf(id, context),
+    isUnregistered,
+  };
 }
 
 function nextTarget(context: Context): Target | undefined {
@@ -72,11 +98,12 @@ const desiredReasons: ReadonlySet<Reason> = new Set(['InRange', 'MayHaveLostDisk
  * Problems that may resolve without an event. They are polled often at first, then less often. Any change restarts that
  * pace: a silent member that starts to respond may be live a moment later.
  */
-function unsettledIn(
-  context: Context,
-  assessments: readonly Assessment[],
-  absentees: readonly Absentee[],
-): Unsettled | undefined {
+function unsettledIn({
+  context,
+  assessments,
+  absentees,
+  standings,
+}: Pick<ClusterAssessment, 'context' | 'assessments' | 'absentees' | 'standings'>): Unsettled | undefined {
   const { state, raft, settings, pendingRemovals, memory, now } = context;
   const missing = assessments.filter(
     ({ target, refusal }) => desiredReasons.has(refusal.reason) && !raft.live.has(target.id),
@@ -84,7 +111,12 @@ function unsettledIn(
   const notLive = missing.map(({ target: { id } }) => `${id} ${raft.notLiveReasons.get(id) ?? 'silent'}`);
   const mayJoin = absentees
     .filter(({ inRange, why }) => inRange && !['NotClustered', 'OtherId', 'Leaving'].includes(why))
+    .filter(({ pod }) => standings.pods.get(pod) !== 'Outside')
     .map(({ pod, why }) => `${pod} ${why}`);
+  for (const { live, target } of assessments) {
+    const standing = standings.pods.get(String(target.pod));
+    if (live && standing && isJoining(standing)) mayJoin.push(`${target.id} ${standing}`);
+  }
   const pending = pendingRemovals.map(({ member }) => `${member} pending`);
   const moving = [...(memory.evacuations ?? [])].map(([id, { since }]) => `${id} moved ${since}`);
   // The disruption budget opens when they have caught up.

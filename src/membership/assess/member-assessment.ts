@@ -49,7 +49,7 @@ export function assessMember(member: Member, context: Context, chosen: Target | 
 
 /** The verdict's message, with the end of the wait if that is known. */
 export function describeVerdict({ refusal: { message }, removableAt }: Assessment): Explanation {
-  return removableAt === undefined ? message : text`${message} Next check at ${removableAt}.`;
+  return removableAt === undefined ? message : text`${message} The wait ends at ${removableAt}.`;
 }
 
 /** The member is kept because its pod is desired, although the pod may never recover. */

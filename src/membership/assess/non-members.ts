@@ -1,6 +1,6 @@
 import { podOfMember } from '../model/identity.ts';
 import { hasCrashLoop } from '../model/observation.ts';
-import type { SetFacts } from '../model/observation.ts';
+import type { Facts, Moment, SetFacts } from '../model/observation.ts';
 import type { Context } from '../state/context.ts';
 import { sizeToKeep } from '../views/size.ts';
 
@@ -26,7 +26,10 @@ export function sizeWithoutNonMembers(
 }
 
 /** Such a pod may become a voter before the status shows it, or while it terminates. */
-export function isStarting(name: string, { facts, now }: Pick<Context, 'facts' | 'now'>): boolean {
+export function isStarting(
+  name: string,
+  { facts, now }: { readonly facts: Pick<Facts, 'pods'>; readonly now: Pick<Moment, 'wall'> },
+): boolean {
   const pod = facts.pods.get(name);
   if (typeof pod !== 'object' || pod.ip === null || pod.stopped === 'all' || hasCrashLoop(pod)) return false;
   return pod.startedAt === undefined || now.wall < pod.startedAt + joinWindow;

@@ -13,6 +13,7 @@ import { lastingProblemOf } from '../state/replica-problems.ts';
 import { withChartWarnings } from './chart-conflicts.ts';
 import { draftConditions } from './conditions/conditions.ts';
 import { expiringToken, uncomparedCopies } from './conditions/health.ts';
+import { missingPods } from './conditions/joining.ts';
 import type { Reported, Results } from './conditions/results.ts';
 import { noPodReady } from './conditions/serving.ts';
 import { withDefaultStep } from './default-steps.ts';
@@ -80,13 +81,16 @@ function ofConditions(conditions: Diagnosis['conditions'], cluster: ClusterAsses
 }
 
 /** Without a verified leader, the finding on quorum gives the cause for all pods. */
-function ofPods(absentees: Diagnosis['absentees'], { context }: ClusterAssessment): readonly Finding[] {
-  if (!context.state.leader) return [];
-  return absentees
-    .filter(({ isMissing, why, message }) => isMissing || why !== 'NotClustered' || stepsIn(message).length > 0)
-    .map(({ pod, why, isMissing, message }) =>
-      findingOf({ source: isMissing ? 'Membership' : 'Pod', cause: why, subjects: [pod] }, message),
-    );
+function ofPods(absentees: Diagnosis['absentees'], results: Results): readonly Finding[] {
+  if (!results.context.state.leader) return [];
+  const missing = missingPods(results);
+  const others = absentees
+    .filter(({ pod }) => results.standings.pods.get(pod) !== 'Outside' && missing.every((each) => each.pod !== pod))
+    .filter(({ why, message }) => why !== 'NotClustered' || stepsIn(message).length > 0);
+  return [
+    ...missing.map(({ pod, cause, message }) => findingOf({ source: 'Membership', cause, subjects: [pod] }, message)),
+    ...others.map(({ pod, why, message }) => findingOf({ source: 'Pod', cause: why, subjects: [pod] }, message)),
+  ];
 }
 
 function ofMembers(members: Diagnosis['members'], cluster: ClusterAssessment): readonly Finding[] {

@@ -55,10 +55,7 @@ export interface View extends Pick<Member, 'isAnonymous'> {
   readonly commitIndex: bigint;
   /** The latest configuration that it shows, committed or not. Empty if it shows none. */
   readonly configuration: readonly Member[];
-  /**
-   * Milliseconds since its last contact with the leader, by its own clock. 0 on a leader and in a `confirmed` response,
-   * and `null` if it had none or does not report it.
-   */
+  /** Milliseconds since it last heard the leader, by its own clock. 0 on a leader or if `confirmed`. `null`: never, or unreported. */
   readonly leaderContact: number | null;
   /**
    * This was a linearizable read: a quorum confirmed the leader's term during the request, and the node had applied
@@ -75,6 +72,8 @@ export interface View extends Pick<Member, 'isAnonymous'> {
   readonly configurationInferred?: boolean;
   /** The members in the store's other records (Arc: the registry), by id. */
   readonly records: ReadonlyMap<string, MemberRecord>;
+  /** IDs of the members whose changes this leader refuses, because `records` lacks them. Absent: none. */
+  readonly unregistered?: ReadonlySet<string>;
   /** Why `records` could not be read. A member's absence from them is then no evidence. */
   readonly recordsError?: string;
   /** The member that takes all writes, where that need not be the leader. Only a leader reports it, on request. */

@@ -184,6 +184,8 @@ export interface PodFacts extends RemovalPodFacts, PodHealthFacts, PodVolumeFact
   readonly graceEndsAt?: number;
   /** It has the finalizer of `kubectl raft replace`. */
   readonly isBeingReplaced?: boolean;
+  /** Its spec keeps it from joining or founding a cluster. With `probably`, a ConfigMap or a script could change that. */
+  readonly staysOutside?: 'certainly' | 'probably';
 }
 
 /** That a pod exists, and where to query it. */

@@ -1,5 +1,6 @@
 import type { ConditionState } from '../../api/conditions.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import type { Reason } from '../../api/reasons.ts';
 import type { Explanation } from './explanation.ts';
 
 /** The removal in flight. It is written before the request is sent. */
@@ -15,6 +16,7 @@ export type ScalingRecord = NonNullable<RaftClusterStatus['scaling']>;
 export type PendingRemoval = NonNullable<RaftClusterStatus['pendingRemovals']>[number];
 
 /** What one condition reports. */
-export interface ConditionReport<Words = Explanation> extends Pick<ConditionState, 'status' | 'reason'> {
+export interface ConditionReport<Words = Explanation> extends Pick<ConditionState, 'status'> {
+  readonly reason: Reason;
   readonly message: Words;
 }

@@ -11,22 +11,31 @@ interface Work {
   readonly goal?: string;
   /** Undefined if it is unknown. */
   readonly remaining?: number | undefined;
-  /** The ends of the delays that a user has chosen, given the start of the wait. All in wall milliseconds. */
+  /** It cannot continue before an outage ends or a user releases it. Other conditions report that. */
+  readonly isHeld?: boolean;
+  /** Milliseconds that it is meant to wait whenever it starts. */
+  readonly delay?: number;
+  /** The ends of other delays that a user has chosen, given the start of the wait. All in wall milliseconds. */
   readonly expectedUntil?: (since: number) => readonly number[];
 }
 
+/** Every deadline has room for a shorter hold, such as an election. Milliseconds. */
+const longHold = 300_000;
+
 /**
- * Starts or continues a wait in the status. Only a new goal, a new low of the remaining work or an expected delay moves its
- * deadline, so no fault that comes and goes does.
+ * Starts or continues a wait in the status. Only a new goal, a new low of the remaining work, the end of a long hold or an
+ * expected delay moves its deadline, so no fault that comes and goes does.
  */
 export function continueWait(work: Work, { facts, now }: { readonly facts: Facts; readonly now: Moment }): Wait {
-  const { kind, member, goal, expectedUntil } = work;
+  const { kind, member, goal, isHeld = false, delay = 0, expectedUntil } = work;
   const stored = storedWait(kind, facts, member);
   const since = stored?.since ?? formatMilliTime(now.wall);
   const same = stored?.goal === goal ? stored : undefined;
   const before = same?.remaining ?? Infinity;
   const remaining = Math.min(work.remaining ?? Infinity, before);
-  const from = same && remaining === before ? countsFrom(kind, same) : now.wall;
+  const heldSince = stored?.heldSince ?? formatMilliTime(now.wall);
+  const isReleased = !isHeld && now.wall - Number(parseTime(heldSince)) >= longHold;
+  const from = same && remaining === before && !isReleased ? countsFrom(kind, same) : now.wall + delay;
   const expected = expectedUntil?.(Number(parseTime(since))) ?? [];
   return {
     kind,
@@ -35,6 +44,7 @@ export function continueWait(work: Work, { facts, now }: { readonly facts: Facts
     deadline: formatMilliTime(Math.max(from, ...expected) + waitKinds[kind].after),
     ...(goal !== undefined && { goal }),
     ...(remaining < Infinity && { remaining }),
+    ...(isHeld && { heldSince }),
   };
 }
 

@@ -1,13 +1,16 @@
-import { clipped } from '../../api/limits.ts';
+import { deadlines } from '../../api/deadlines.ts';
+import { clipped, limits } from '../../api/limits.ts';
 import type { Wait } from '../../api/status-waits.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import { ordinalOfPod } from '../assess/absentees.ts';
 import type { ClusterAssessment } from '../assess/assess.ts';
 import type { Assessment } from '../assess/assessment.ts';
 import { harmfulRequest } from '../assess/late-removal.ts';
+import { isJoining } from '../assess/standings.ts';
 import { isPlannedDeletion } from '../checks/delay-checks.ts';
 import { podGone } from '../checks/kubernetes-checks.ts';
-import { hourlyLimit } from '../checks/pace-checks.ts';
+import { automatic, hourlyLimit } from '../checks/pace-checks.ts';
+import { minVoters } from '../checks/store-checks.ts';
 import { groupsToMove } from '../data/evacuation-checks.ts';
 import { isDesired } from '../model/observation.ts';
 import type { PodFacts } from '../model/observation.ts';
@@ -33,7 +36,8 @@ export function waitsAfter(cluster: ClusterAssessment, scaling: ScalingPlan | un
     return [departure(member, moving, context), moving].filter((wait) => wait !== undefined);
   });
   const others = [request(context), resize(scaling, ofMembers, cluster), rollout(guard, context)];
-  return [...ofMembers, ...others.filter((wait) => wait !== undefined), ...replacements(cluster)];
+  const all = [...ofMembers, ...others, ...replacements(cluster), ...joins(cluster)];
+  return all.filter((wait) => wait !== undefined).slice(0, limits.waits);
 }
 
 /** A member that is to leave waits for its pod to be deleted, and then for its removal. */
@@ -52,12 +56,26 @@ function departure(assessment: Assessment, moving: Wait | undefined, context: Co
     const expectedUntil = (since: number) => (own === undefined ? gracePeriods(since, context) : [own]);
     return continueWait({ kind: 'PodDeletion', member, expectedUntil }, context);
   }
+  const delay = isPlannedDeletion(target, context) ? 0 : settings.delay;
   const expectedUntil = (since: number) => [
-    ...(isPlannedDeletion(target, context) ? [] : [since + settings.delay]),
+    since + delay,
     ...endOfHourlyLimit(target, since, context),
     ...(moving ? [countsFrom('Evacuation', moving)] : []),
   ];
-  return continueWait({ kind: 'Removal', member, goal: `delay ${settings.delay / 1000}s`, expectedUntil }, context);
+  // Decommissioning a member starts its delay again.
+  const goal = `delay ${settings.delay / 1000}s${target.decommission === 'open' ? ', decommissioned' : ''}`;
+  const isHeld = isInOutage(context) || awaitsUser(assessment, context);
+  return continueWait({ kind: 'Removal', member, goal, isHeld, delay, expectedUntil }, context);
+}
+
+/** The last two checks are repeated here, because the fresh silence after an election hides their verdict. */
+function awaitsUser({ target, refusal: { verdict, reason } }: Assessment, context: Context): boolean {
+  if (verdict === 'Blocked' && (reason === 'DataAtRisk' || !deadlines[reason].includes('Removal'))) return true;
+  return [minVoters, automatic].some((check) => check(target, context) !== undefined);
+}
+
+function isInOutage({ state }: Context): boolean {
+  return state.leader === undefined;
 }
 
 function mayLeave({ target, live }: Assessment, { facts }: Context): boolean {
@@ -70,7 +88,7 @@ function evacuation(target: Target, context: Context): Wait | undefined {
   const { id: member } = target;
   const { facts, memory, state } = context;
   const stored = storedWait('Evacuation', facts, member);
-  if (!state.leader) return stored;
+  if (!state.leader) return stored && continueWait({ kind: 'Evacuation', member, isHeld: true }, context);
   const tracked = memory.evacuations?.get(member);
   if (!tracked) return undefined;
   const holdings = holdingsOf(member, facts);
@@ -84,7 +102,8 @@ function request(context: Context): Wait | undefined {
   const { removalProgress: progress, facts } = context;
   // A new operator process waits for the request to expire again.
   const isOpen = progress.kind === 'inFlight' && (progress.overdue || storedWait('Request', facts) !== undefined);
-  return isOpen || harmfulRequest(context) ? continueWait({ kind: 'Request' }, context) : undefined;
+  if (!isOpen && !harmfulRequest(context)) return undefined;
+  return continueWait({ kind: 'Request', isHeld: isInOutage(context) }, context);
 }
 
 function resize(
@@ -96,7 +115,11 @@ function resize(
   const { size } = settings;
   if (!size || !scaling || scaling.finding.status === 'True' || scaling.finding.reason === 'ScalingOverruled')
     return undefined;
-  const work = { kind: 'Scaling', goal: `generation ${facts.cluster.generation}` } as const;
+  const work = {
+    kind: 'Scaling',
+    goal: `generation ${facts.cluster.generation}`,
+    isHeld: isInOutage(context),
+  } as const;
   const set = facts.sets.get(size.set);
   if (typeof set !== 'object') return continueWait(work, context);
   const leaving = size.replicas < set.replicas && assessments.find(({ target }) => target.pod === lastPodOf(set));
@@ -124,7 +147,8 @@ function rollout({ status }: GuardReport, context: Context): Wait | undefined {
   );
   const goal = clipped(rollouts.map(({ revision }) => revision).join());
   const expectedUntil = (since: number) => gracePeriods(since, context);
-  return continueWait({ kind: 'Rollout', goal, remaining: outdated.length, expectedUntil }, context);
+  const isHeld = isInOutage(context);
+  return continueWait({ kind: 'Rollout', goal, isHeld, remaining: outdated.length, expectedUntil }, context);
 }
 
 /**
@@ -147,6 +171,25 @@ function replacements({ context, assessments }: ClusterAssessment): readonly Wai
   return [...new Set([...names, ...joining])]
     .toSorted()
     .map((member) => continueWait({ kind: 'Replacement', member, goal, expectedUntil }, context));
+}
+
+/** Each desired pod waits to be created, and then to become a full member. Only a leader can show that it is not one. */
+function joins({ context, standings }: ClusterAssessment): readonly Wait[] {
+  const { facts } = context;
+  const isHeld = isInOutage(context);
+  const waits: Wait[] = [];
+  let uncreated = 0;
+  for (const [member, standing] of standings.pods) {
+    const isAbsent = standing === 'Queued' || standing === 'Uncreated';
+    uncreated = isAbsent ? uncreated + 1 : 0;
+    // A pod that is reported as missing keeps its wait, so that a restart does not make it new.
+    const continues = (isJoining(standing) || standing === 'Missing') && storedWait('Join', facts, member);
+    if (!continues && (isHeld || !isJoining(standing))) continue;
+    waits.push(continueWait({ kind: 'Join', member, isHeld, remaining: uncreated }, context));
+    if (standing === 'Uncreated' || (isAbsent && storedWait('PodCreation', facts, member)))
+      waits.push(continueWait({ kind: 'PodCreation', member }, context));
+  }
+  return waits;
 }
 
 /** Only of pods that are older than the wait, so that a pod that is deleted again and again counts once. */

@@ -73,7 +73,18 @@ function withDepartures(status: RaftClusterStatus, facts: Facts, now: Moment): R
   if (departing.length === 0) return status;
   const message = `Members not yet removed: ${departing.map(labelOf).join(', ')}. Rechecking members.`;
   const finding = { status: 'False', reason: 'SetNotObserved', message } as const;
-  return { ...status, conditions: withCondition(conditions, 'MembersInSync', finding, { facts, now }) };
+  const outOfSync = withCondition(conditions, 'MembersInSync', finding, { facts, now });
+  return { ...status, conditions: withoutHealthy(outOfSync, finding, { facts, now }) };
+}
+
+/** The store stays Ready, but only a poll can show that it is Healthy again. */
+function withoutHealthy(
+  conditions: Condition[],
+  why: Omit<ConditionReport<string>, 'status'>,
+  context: { readonly facts: Facts; readonly now: Moment },
+): Condition[] {
+  const wasHealthy = conditions.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy');
+  return wasHealthy ? withCondition(conditions, 'Ready', { ...why, status: 'True' }, context) : conditions;
 }
 
 function nameIn({ id, name = id }: MemberRow): string {
@@ -138,14 +149,12 @@ export function withoutUnavailable(facts: Facts, unverifiedPods: ReadonlySet<str
   };
   const health = { status: 'True', reason: 'Healthy', message } as const;
   const after = withNotLive({ ...status, ...counts, members }, unavailable, ['QuorumHealthy'], health, { facts, now });
-  const { conditions } = after;
-  if (!conditions.some(({ type, reason }) => type === 'Ready' && reason === 'Healthy')) return after;
-  const reason = unavailable.some((member) => isDesiredVoter(member, facts)) ? 'VoterNotLive' : 'Healthy';
-  return { ...after, conditions: withCondition(conditions, 'Ready', { ...health, reason }, { facts, now }) };
+  const reason = unavailable.some((member) => hasDesiredPod(member, facts)) ? 'VoterNotLive' : 'SetNotObserved';
+  return { ...after, conditions: withoutHealthy(after.conditions, { reason, message }, { facts, now }) };
 }
 
-function isDesiredVoter({ suffrage, statefulSet, ordinal }: MemberRow, facts: Facts): boolean {
-  return suffrage === 'Voter' && isDesired({ set: String(statefulSet), ordinal: Number(ordinal) }, facts);
+function hasDesiredPod({ statefulSet, ordinal }: MemberRow, facts: Facts): boolean {
+  return isDesired({ set: String(statefulSet), ordinal: Number(ordinal) }, facts);
 }
 
 function isGone({ statefulSet, ordinal }: MemberRow, { pods }: Facts, unverifiedPods: ReadonlySet<string>): boolean {

@@ -12,7 +12,7 @@ import { downSince, lastQuorumReason } from '../model/stored-conditions.ts';
 import { isOverdue } from '../model/wait.ts';
 import { leaderlessVoters } from './leaderless-voters.ts';
 import type { NoLeaderProblem } from './no-leader.ts';
-import { describeNotRunning, desiredPods, failureOf, isSilent, whyNotRunning } from './not-running.ts';
+import { describeNotRunning, desiredPods, failureOf, isSilent, mayJoin, whyNotRunning } from './not-running.ts';
 import type { PodEvidence } from './not-running.ts';
 import { quorumOf } from './quorum.ts';
 import type { RaftState } from './raft-state.ts';
@@ -112,7 +112,7 @@ function voterPods(seen: Seen): { readonly usable: readonly string[]; readonly q
   const { configuration, voters } = leaderlessVoters(facts, settings, raft);
   const known = configuration.filter(({ id }) => voters.includes(id)).map(({ name }) => podOfMember(name, settings));
   const desired = desiredPods(seen);
-  const pods = voters.length > 0 ? known : desired;
+  const pods = voters.length > 0 ? known : desired.filter((pod) => mayJoin(pod, facts));
   const usable = desired.filter((pod) => pods.includes(pod) && !hasFailed(pod, seen) && !isHeldBack(pod, seen));
   return { usable, quorum: quorumOf(pods.length) };
 }

@@ -1,5 +1,6 @@
 import { evidence, text } from '../../api/advice/text.ts';
 import type { RaftClusterStatus } from '../../api/raftcluster.ts';
+import { isKnownReason } from '../../api/status-values.ts';
 import { parseTime } from '../../ports/wall-time.ts';
 import type { DataComparison } from '../model/evidence.ts';
 import { symptom } from '../model/explanation.ts';
@@ -189,8 +190,10 @@ function openCheck(facts: Facts, settings: Settings, raft: RaftState, found?: Pr
   const { dataCheck } = facts.cluster.status;
   const { voters, quorum } = raft.voters.length > 0 ? raft : lastKnownVoters(facts, settings);
   const replaced = replacedVolumes(facts, settings).filter((id) => voters.includes(id));
+  const last = lastQuorumReason(facts);
   const isSuspect =
-    (suspectReasons.has(lastQuorumReason(facts)) && dataCheck?.voters.length !== 0) ||
+    (last !== undefined && !isKnownReason(last)) ||
+    (suspectReasons.has(last) && dataCheck?.voters.length !== 0) ||
     (suspectReasons.has(found?.reason) && found?.isOfStoppedPods !== true) ||
     replaced.length > 0 ||
     isOtherTerm(facts.cluster.status, raft.leader);

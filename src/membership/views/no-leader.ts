@@ -7,11 +7,12 @@ import type { Explanation } from '../model/explanation.ts';
 import { labelIn, nameOf, podOrdinalOf } from '../model/identity.ts';
 import type { Named } from '../model/identity.ts';
 import type { Facts } from '../model/observation.ts';
+import { isDesired } from '../model/observation.ts';
 import type { Settings } from '../model/settings.ts';
 import { isHibernating } from './hibernation.ts';
 import { leaderlessVoters } from './leaderless-voters.ts';
 import type { LeaderlessVoters } from './leaderless-voters.ts';
-import { describeNotRunning, stuckPods } from './not-running.ts';
+import { describeNotRunning, mayJoin, stuckPods } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { outsideVoters, whyOutOfReach } from './outside-voters.ts';
 import { emptyMajority, presumedVoters } from './presumed-voters.ts';
@@ -44,11 +45,10 @@ export function leaderless(facts: Facts, settings: Settings, raft: RaftState): N
   const tooFew = voters.length === 0 ? tooFewPods(facts, settings, raft) : undefined;
   if (tooFew !== undefined) return { ...problem('NoLeader', tooFew), quorumHealthy: 'False' };
   if (voters.length === 0) return presumedProblem(unknown.reason, { facts, settings, raft }) ?? unknown;
-  // The last known voters may be outdated, so a more specific cause comes first. Credentials do not stop pods.
-  const isCredentials = unknown.reason === 'AdminUnauthorized' || unknown.reason === 'AdminForbidden';
-  const isEmptied = unknown.reason === 'NotClustered' && empty.length > 0;
-  const isOutage = unknown.reason === 'AdminUnreachable' || isEmptied || (isCredentials && notRunning.size > 0);
-  if (!isShown && !isOutage) return unknown;
+  // The last known voters may be outdated: those that were scaled away may have left. No failed read stops a desired pod.
+  const isDown = (id: string) => isDesired(podOrdinalOf(nameOf(id, present.configuration), settings), facts);
+  const hasStoppedVoters = isReadFailure(unknown.reason) && present.missing.some(isDown);
+  if (!isShown && unknown.reason !== 'AdminUnreachable' && !hasStoppedVoters) return unknown;
   const outside = new Set(outsideVoters(facts, settings, raft).map(({ id }) => id));
   const lost = [...absentVoters.difference(outside), ...sealed, ...removed, ...empty, ...withoutLeader];
   const leavesNoQuorum = (more: readonly string[]) => voters.length - new Set([...lost, ...more]).size < quorum;
@@ -118,7 +118,9 @@ function describeGroups(groups: Readonly<Record<string, readonly string[]>>): st
 function presumedProblem(reason: Reason, evidence: PodEvidence): NoLeaderProblem | undefined {
   if (reason === 'AdminUnreachable') return presumedLoss(evidence);
   const majority = emptyMajority(evidence);
-  if (!majority) return undefined;
+  // Pods that run without clustering show that the others are not voters either.
+  const mayBeClustered = reason !== 'NotClustered' && reason !== 'StoreUnsupported';
+  if (!majority) return isReadFailure(reason) && mayBeClustered ? presumedLoss(evidence) : undefined;
   const { empty, others } = majority;
   const counts = `at most ${others.length} of ${others.length + empty.length} pods can vote`;
   const message = `There is no quorum: ${counts}.${describeGroups({ 'Without data': empty })}`;
@@ -158,7 +160,7 @@ export function whyUnknown(facts: Facts, settings: Settings, raft: RaftState): P
   const outOfReach = whyOutOfReach(facts, settings, raft);
   if (outOfReach !== undefined) return problem('Unmanaged', outOfReach);
   const stuck = stuckPods({ facts, settings, raft });
-  const { reason, message } = firstReadFailure(raft, stuck) ?? noResponse(facts, raft);
+  const { reason, message } = firstReadFailure(facts, raft, stuck) ?? noResponse(facts, raft);
   const cause = areReadyPodsUnreachable(facts, raft)
     ? text`${asSentence(message)} ${symptom({ kind: 'ReadyPodsUnreachable' })}`
     : message;
@@ -215,10 +217,14 @@ const reasons = [
   ['timeout', 'AdminUnreachable'],
 ] as const;
 
-/** The error from a pod that is not running would blame the address or the network. */
-function firstReadFailure({ newest }: RaftState, stuck: readonly NotRunning[]): Problem | undefined {
+function isReadFailure(reason: Reason): boolean {
+  return reasons.some(([, each]) => each === reason);
+}
+
+/** The error from a pod that is not running would blame the network. A pod that stays outside says nothing of the cluster. */
+function firstReadFailure(facts: Facts, { newest }: RaftState, stuck: readonly NotRunning[]): Problem | undefined {
   const failures = [...newest].flatMap(([pod, { result }]) =>
-    result.kind === 'view' || stuck.some((each) => each.pod === pod)
+    result.kind === 'view' || stuck.some((each) => each.pod === pod) || !mayJoin(pod, facts)
       ? []
       : [
           result.kind === 'failed'

@@ -1,4 +1,5 @@
 import { detail, text } from '../../api/advice/text.ts';
+import { limits } from '../../api/limits.ts';
 import { someOf } from '../../api/text.ts';
 import type { ReadFailure } from '../model/evidence.ts';
 import type { Explanation } from '../model/explanation.ts';
@@ -63,8 +64,16 @@ export function failureOf(pod: string, { raft }: Pick<PodEvidence, 'raft'>): Rea
 export function desiredPods({ facts, settings }: Omit<PodEvidence, 'raft'>): readonly string[] {
   return settings.statefulSets.flatMap(({ set: name }) => {
     const set = facts.sets.get(name);
-    return typeof set === 'object' && !set.deleting ? desiredPodsOf(set) : [];
+    if (typeof set !== 'object' || set.deleting) return [];
+    // An uncached read can show a size that has not been refused yet.
+    return desiredPodsOf(set.replicas > limits.replicas ? { ...set, replicas: limits.replicas } : set);
   });
+}
+
+/** False if the pod's spec keeps it out of the cluster. */
+export function mayJoin(name: string, { pods }: Pick<Facts, 'pods'>): boolean {
+  const pod = pods.get(name);
+  return typeof pod !== 'object' || pod.staysOutside === undefined;
 }
 
 /** The desired pods that do not start, or do not stay up, without help. */

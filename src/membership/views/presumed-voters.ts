@@ -1,6 +1,6 @@
 import { desiredPodsOf } from '../model/observation.ts';
 import type { SetFacts } from '../model/observation.ts';
-import { desiredPods, whyNotRunning } from './not-running.ts';
+import { desiredPods, mayJoin, whyNotRunning } from './not-running.ts';
 import type { NotRunning, PodEvidence } from './not-running.ts';
 import { quorumOf } from './quorum.ts';
 
@@ -18,7 +18,7 @@ export interface PresumedVoters {
 
 export function presumedVoters(evidence: PodEvidence): PresumedVoters {
   const { facts, raft } = evidence;
-  const pods = desiredPods(evidence);
+  const pods = desiredPods(evidence).filter((pod) => mayJoin(pod, facts));
   const reporting = (failure: string) =>
     pods.filter((pod) => {
       const result = raft.newest.get(pod)?.result;

@@ -78,7 +78,19 @@ function toView(response: ClusteredResponse, raft: RaftStatus): View {
     records: recordsOf(response),
     ...(readers.length > 0 && { keepsNoData: new Set(readers.map(({ id }) => id)) }),
     ...(raft.is_leader && mayHoldUnpublished(configuration, response.nodes, response.local_node_id)),
+    ...(raft.is_leader && raft.membership === undefined && unregisteredIn(configuration, response)),
   };
+}
+
+/**
+ * Before 26.09.2, which added `raft.membership`, a leader accepts forwarded changes only from nodes in its registry. A former
+ * leader that restarts does not register again (Basekick-Labs/arc#807 and #858).
+ */
+function unregisteredIn(members: readonly Member[], response: ClusteredResponse): Pick<View, 'unregistered'> {
+  const lacking = members.filter(
+    ({ id }) => id !== response.local_node_id && !response.nodes.some((node) => node.id === id),
+  );
+  return lacking.length === 0 ? {} : { unregistered: new Set(lacking.map(({ id }) => id)) };
 }
 
 /**

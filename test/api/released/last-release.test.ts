@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 
 import * as decoder from '../../../src/api/decode.ts';
+import { reasons } from '../../../src/api/reasons.ts';
 import { releasedCheckout } from '../../advice/checkouts.ts';
 import { hasReleasedCommit, lastRelease } from '../../e2e/installation/released-operator.ts';
 import { accepted, defaults } from '../../e2e/manifests/accepted.ts';
@@ -47,6 +48,11 @@ const newFields = ['status.copyCheck', 'status.dataCheck.omitted', 'status.membe
     const released = (await import(join(checkout, 'src/api/decode.ts'))) as typeof decoder;
     const { status } = released.decodeRaftCluster(storedObject({ status: sample.fullStatus }));
     expect(status).toEqual(withoutNewFields(sample.fullStatus, 'status'));
+  }, 60_000);
+
+  test('knows every reason that this version writes', async () => {
+    const released = (await import(join(checkout, 'src/api/reasons.ts'))) as { reasons: readonly string[] };
+    expect(reasons.filter((reason) => !released.reasons.includes(reason))).toEqual([]);
   }, 60_000);
 
   test('has a status that this version decodes completely', async () => {

@@ -33,6 +33,9 @@ async function etcdStatus(mounts: object, hasPvcs = true): Promise<ReportData> {
 
 test.each([
   ['nothing', {}],
+  ['nothing, with a variable in its directory', { args: ['--data-dir=/data/$(POD_NAME)'] }],
+  ['nothing, with a relative directory', { args: ['--data-dir=$(POD_NAME).etcd'] }],
+  ['its PVC where no value of a variable leads', { args: ['--data-dir=/data/$(POD_NAME)'], ...mount('data', '/var') }],
   ['only an emptyDir for something else', mount('scratch', '/run')],
   ['its PVC beside its data directory', mount('data', '/elsewhere')],
   ['an emptyDir at its data directory', mount('scratch', '/data')],
@@ -52,6 +55,9 @@ test.each([
   ['keeps its data in an emptyDir and has no PVC', mount('scratch', '/data'), false],
   ['keeps its data on a hostPath and has no PVC', mount('local', '/data'), false],
   ['has no PVC of its own', {}, false],
+  ['has a variable below its mount', { args: ['--data-dir=/data/$(POD_NAME)'], ...mount('data', '/data') }, true],
+  ['has a variable that may name its mount', { args: ['--data-dir=/var/$(DISK)'], ...mount('data', '/var/a') }, true],
+  ['has a variable in its directory and no PVC', { args: ['--data-dir=/data/$(POD_NAME)'] }, false],
 ])('a store that %s is healthy', async (_, mounts, hasPvcs) => {
   expect((await etcdStatus(mounts, hasPvcs)).verdict).toBe('healthy');
 });

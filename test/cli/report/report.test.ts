@@ -54,16 +54,14 @@ function reportOf({ replicas = 3, pods = replicas, last, status, spec, places }:
       liveVoters: 3,
       quorum: 2,
       members: [0, 1, 2].map((ordinal) => ({ ...row, id: `db-${ordinal}`, ordinal, ...(ordinal === 2 && last) })),
-      conditions: [
-        {
-          type: 'QuorumHealthy',
-          status: 'True',
-          reason: 'Healthy',
-          message: '-',
-          observedGeneration: 1,
-          lastTransitionTime: time,
-        },
-      ],
+      conditions: ['Ready', 'QuorumHealthy'].map((type) => ({
+        type,
+        status: 'True',
+        reason: 'Healthy',
+        message: '-',
+        observedGeneration: 1,
+        lastTransitionTime: time,
+      })),
       ...status,
     }),
   };
@@ -117,7 +115,7 @@ test.each([
   [{ pod: 'db-3', why: 'NotClustered', message: 'Vault is not initialized' }, '1 pod not joined: db-3.'],
   [{ pod: 'db-3', why: 'Unreachable', selfReport: 'Sealed', message: '-' }, '1 pod sealed: db-3.'],
   [{ pod: 'db-3', why: 'Unreachable', message: 'Vault is sealed' }, 'Cannot query db-3.'],
-  [{ pod: 'db-4', why: 'NotClustered', message: 'Vault is not initialized' }, 'Healthy.'],
+  [{ pod: 'db-4', why: 'NotClustered', message: 'Vault is not initialized' }, 'Waiting for db-3 to join.'],
 ])('with 4 replicas, the absentee %j gives: %s', (absentee, summary) =>
   expect(reportOf({ replicas: 4, status: { absentees: [absentee] } }).summary).toBe(`${summary} Tolerates 1 failure.`),
 );

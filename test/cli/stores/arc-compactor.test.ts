@@ -39,16 +39,14 @@ const raftCluster = {
       },
     ],
     absentees: [{ pod: 'cc-1', why: 'Unauthorized', message: 'HTTP 401' }],
-    conditions: [
-      {
-        type: 'QuorumHealthy',
-        status: 'True',
-        reason: 'Healthy',
-        message: '-',
-        observedGeneration: 1,
-        lastTransitionTime: time,
-      },
-    ],
+    conditions: ['Ready', 'QuorumHealthy'].map((type) => ({
+      type,
+      status: 'True',
+      reason: 'Healthy',
+      message: '-',
+      observedGeneration: 1,
+      lastTransitionTime: time,
+    })),
   },
 };
 
@@ -84,7 +82,7 @@ test.each(['StatefulSet', 'RaftCluster'] as const)(
   'a compactor that cannot join leaves the verdict on a %s to the members',
   async (kind) => {
     const { verdict, out } = await statusOf(kind, specWith(compactor));
-    expect([verdict, out]).toEqual(['healthy', expect.stringContaining('Not queried: cc-1 refuses the credentials')]);
+    expect([verdict, out]).toEqual(['healthy', expect.stringContaining('cc-1 is not configured to join')]);
     expect(out).not.toMatch(/Cannot query|Name valid|401/);
   },
 );
@@ -107,5 +105,5 @@ test.each(['cc-1', 'elsewhere'])('the verdict is unknown if the compactor may be
     specWith(compactor),
     ` {Suffrage:Nonvoter ID:${id} Address:a:9200}`,
   );
-  expect([verdict, out]).toEqual(['unknown', expect.not.stringContaining('Not queried')]);
+  expect([verdict, out]).toEqual(['unknown', expect.not.stringContaining('not configured to join')]);
 });

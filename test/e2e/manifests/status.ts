@@ -121,6 +121,7 @@ export const fullStatus: Change = {
       deadline: '2027-01-31T12:16:00Z',
       goal: 'delay 60s',
       remaining: 1,
+      heldSince: '2027-01-31T12:00:00.000Z',
     },
   ],
   copyCheck: {

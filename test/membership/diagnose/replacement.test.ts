@@ -51,7 +51,7 @@ test('so does the release of another pod', () => {
 test('the learner of the new pod has a deadline of its own, which its promotion ends', () => {
   const world = held();
   progressAfter(9, world);
-  expect(progressAfter(0, world.pod('etcd-2', release))).toBe('');
+  expect(progressAfter(0, world.pod('etcd-2', release))).toBe('Reconciling ScalingUp');
   world.member('etcd-2', 'Nonvoter').responds('etcd-2', {});
   expect(progressAfter(9, world)).toBe('Reconciling MemberMissing');
   expect(progressAfter(1, world)).toBe('Stalled MemberMissing');

@@ -103,7 +103,7 @@ describe('despite outages and failovers', () => {
     expect(reasonOf(listing(troubled(world, 1), [moving('A')]))).toBe('ScalingBlocked');
   });
 
-  test('an unverified request keeps its deadline', () => {
+  test('an unverified request keeps its deadline, which starts again after a long outage', () => {
     const world = scaledDown().settled();
     world.send();
     const request = () => world.reconcile().status.waits?.find(({ kind }) => kind === 'Request');
@@ -111,7 +111,8 @@ describe('despite outages and failovers', () => {
     const first = request();
     world.memory = newMemory(world.uid, world.after(10 * minute).monotonic, 0);
     expect([first?.kind, request()]).toEqual(['Request', first]);
-    expect(reasonOf(world.leader('arc-0'))).toBe('RemovalUnconfirmed');
+    expect(reasonOf(world.leader('arc-0').commitsNothing())).toBeUndefined();
+    expect(reasonOf(world.after(10 * minute))).toBe('RemovalUnconfirmed');
   });
 
   test('Observe mode is not Stalled', () =>

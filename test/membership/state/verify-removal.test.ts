@@ -207,7 +207,7 @@ describe('a removal', () => {
     const world = sent(scaledDown().notMember('arc-3'));
     world.after(20_010).reconcile();
     expect(world.memory.failures.size).toBe(1);
-    world.scale('arc', 5).pod('arc-4').reconcile();
+    world.scale('arc', 5).member('arc-3').pod('arc-4').reconcile();
     expect(world.memory.failures.size).toBe(0);
     const { conditions = [] } = world.after(600_000).reconcile().status;
     expect(conditions.find(({ type }) => type === 'Ready')).toMatchObject({ status: 'True', reason: 'Healthy' });

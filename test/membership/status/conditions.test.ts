@@ -235,7 +235,6 @@ describe('conditions', () => {
         ScaleDownSafe: 'True ScaleDownPossible',
       },
     ],
-    ['a pod that is not clustered is not a fault', () => cluster().set('arc', { replicas: 6 }).voters(5), healthy],
     [
       'no pod can be scaled away',
       () => cluster().set('arc', { replicas: 2 }).voters(2),
@@ -281,7 +280,7 @@ describe('conditions', () => {
     const world = scaledDown();
     world.reconcile();
     expect(message(world, 'Reconciling')).toBe(
-      'arc-3: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. Next check at 2027-01-31T12:01:00Z. Also waiting: arc-4.',
+      'arc-3: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. The wait ends at 2027-01-31T12:01:00Z. Also waiting: arc-4.',
     );
     world
       .spec({ removal: { mode: 'Observe' } })

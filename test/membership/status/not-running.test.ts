@@ -274,22 +274,17 @@ describe('beside a leader', () => {
     },
   );
 
-  test('a StatefulSet without members may be meant to stay outside', () => {
-    const world = withRejoins(known(), true).set('compactor', { replicas: 1 });
-    expect(ready(down(world, { startedAt: 0 }, 'compactor-0'))).toMatch(/^True Healthy/);
-  });
-
   test('a desired pod that cannot start is missing from the cluster, and one that is starting is not yet', () => {
     expect(ready(down(known().scale('arc', 4), waiting('Unschedulable'), 'arc-3'))).toMatch(
       /^False MemberMissing: arc-3: The pod is not running \(Unschedulable\).*`kubectl describe pod arc-3 -n db`/,
     );
-    expect(ready(down(known().scale('arc', 4), starting, 'arc-3'))).toMatch(/^True Healthy: /);
+    expect(ready(down(known().scale('arc', 4), starting, 'arc-3'))).toMatch(/^True ScalingUp: /);
   });
 
   test.each([
     [false, 30_000, /^False MemberMissing: arc-3: /],
-    [false, 0, /^True Healthy: /],
-    [true, 30_000, /^True Healthy: /],
+    [false, 0, /^True ScalingUp: /],
+    [true, 30_000, /^False MemberMissing: arc-3: /],
   ])(
     'a pod outside the cluster, if the store readmits members (%s), %d ms after its start',
     (rejoins, age, verdict) => {

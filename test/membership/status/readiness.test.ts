@@ -13,7 +13,11 @@ test.each<[string, () => Cluster, string]>([
   ['one of five voters is missing', () => withVoters(5).hangs('arc-1'), 'VoterNotLive'],
   ['there are only two', () => withVoters(2), 'Healthy'],
   ['there is only one', () => withVoters(1), 'Healthy'],
-  ['a non-voter is missing', () => withVoters(3).member('arc-3', 'Nonvoter').scale('arc', 4).hangs('arc-3'), 'Healthy'],
+  [
+    'a non-voter is missing',
+    () => withVoters(3).member('arc-3', 'Nonvoter').scale('arc', 4).hangs('arc-3'),
+    'VoterNotLive',
+  ],
   [
     'a voter of another StatefulSet cannot be queried',
     () =>
@@ -21,7 +25,7 @@ test.each<[string, () => Cluster, string]>([
         .foreignSet('other', { replicas: 1 })
         .member('other-0')
         .spec({ decommission: ['other-0'] }),
-    'Healthy',
+    'Unmanaged',
   ],
 ])('Ready has the right status and reason when %s', (_, given, reason) => {
   expect(ready(given())).toMatchObject({ status: 'True', reason });
@@ -39,7 +43,7 @@ test('a missing voter is reported with a start time that does not change', () =>
 });
 
 test('a missing voter is named whatever else is in progress', () => {
-  const missing = /Next check at .*Z\..* Not live: arc-1 does not respond \(since /;
+  const missing = /The wait ends at .*Z\..* Not live: arc-1 does not respond \(since /;
   const world = cluster().set('arc', { replicas: 6 }).voters(7).hangs('arc-1');
   expect(ready(world)).toMatchObject({ status: 'True', reason: 'Settling', message: expect.stringMatching(missing) });
   const blocked = scaledDown()

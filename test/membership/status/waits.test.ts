@@ -47,22 +47,22 @@ test.each<[string, () => Cluster, string]>([
   [
     'the hourly limit',
     atHourlyLimit,
-    `${dead} Hourly limit reached: 8 voter removals in the last hour (spec.removal.maxPerHour is 8). Next check at 2027-01-31T12:30:00Z.`,
+    `${dead} Hourly limit reached: 8 voter removals in the last hour (spec.removal.maxPerHour is 8). The wait ends at 2027-01-31T12:30:00Z.`,
   ],
   [
     'a new leader’s heartbeat samples [after a frozen node came back]',
     withNewLeader,
-    'Settling: arc-4: Pod was deleted. Waiting for 15s of uninterrupted silence before removing its member. Next check at 2027-01-31T12:01:15Z.',
+    'Settling: arc-4: Pod was deleted. Waiting for 15s of uninterrupted silence before removing its member. The wait ends at 2027-01-31T12:01:15Z.',
   ],
   [
     'the backoff after a failed removal',
     failed,
-    `${dead} The removal was attempted once and did not take effect. Retrying after a backoff. Next check at 2027-01-31T12:01:40Z.`,
+    `${dead} The removal was attempted once and did not take effect. Retrying after a backoff. The wait ends at 2027-01-31T12:01:40Z.`,
   ],
   [
     'the removal delay',
     () => scaledDown().notMember('arc-3'),
-    'Settling: arc-4: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. Next check at 2027-01-31T12:01:00Z.',
+    'Settling: arc-4: Pod was deleted. Waiting 60s (spec.removal.delay) before removing its member. The wait ends at 2027-01-31T12:01:00Z.',
   ],
 ])('the status shows that a dead voter waits for %s, and until when', (_, given, expected) => {
   const world = given();
@@ -75,7 +75,7 @@ test('a wait for an earlier operator process shows when it ends', () => {
   const world = justStarted();
   world.environment = { ...world.environment, traits: { ...world.environment.traits, heartbeatInterval: 1 } };
   world.reconcile();
-  expect(shown(world.after(300))).toMatch(/previous operator process to expire\. Next check at 2027-.*Z\.$/);
+  expect(shown(world.after(300))).toMatch(/previous operator process to expire\. The wait ends at 2027-.*Z\.$/);
 });
 
 test('the most advanced of several removals is reported', () => {

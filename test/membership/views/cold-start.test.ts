@@ -120,9 +120,10 @@ describe.each([
     expect(ready(down(given(), booting))).toBe('Unknown AdminUnreachable');
   });
 
-  test('keeps the error if its credentials are rejected', () => {
+  test('reports rejected credentials once enough pods run for a quorum', () => {
     const world = down(given(), 'absent').pod('arc-0').responds('arc-0', failed('unauthorized'));
-    expect(ready(world)).toBe('Unknown AdminUnauthorized');
+    expect(ready(world)).toMatch(/^Unknown/);
+    expect(ready(world.pod('arc-1').responds('arc-1', failed('unauthorized')))).toBe('Unknown AdminUnauthorized');
   });
 
   test('under OrderedReady is starting until the first pod has run without becoming Ready', () => {

@@ -55,8 +55,10 @@ describe('when no member shows a configuration', () => {
     }),
   );
 
-  test('rejected credentials come before a count of the last known voters', () =>
-    expect(health(reporting('unauthorized', 'sealed', 'sealed'))).toMatchObject({ reason: 'AdminUnauthorized' }));
+  test('rejected credentials are the reason only while the sealed voters leave a quorum', () => {
+    expect(health(reporting('unauthorized', 'unauthorized', 'sealed'))).toMatchObject({ reason: 'AdminUnauthorized' });
+    expect(health(reporting('unauthorized', 'sealed', 'sealed'))).toMatchObject({ reason: 'QuorumLost' });
+  });
 
   test('a new RaftCluster knows no voters, and names every sealed pod', () => {
     const world = reporting('sealed', 'sealed', 'sealed');

@@ -33,6 +33,7 @@ describe('a view', () => {
       view: {
         memberId: 'arc-writer-0',
         mayHoldUnpublished: new Set(['arc-writer-0', 'arc-reader-0', 'arc-reader-1']),
+        unregistered: new Set(['arc-reader-1']),
         name: 'arc-writer-0',
         clusterName: 'arc',
         role: 'Leader',

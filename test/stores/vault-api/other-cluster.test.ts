@@ -18,7 +18,7 @@ describe.each(['OpenBao', 'Vault'] as const)('%s', (type) => {
   // A bootstrap job may initialize and configure a pod that lost its volume. The operator can then log in to it.
   test.each([
     ['the original cluster', 'original', 'SplitBrain'],
-    ['the same cluster', 'arc', 'Healthy'],
+    ['the same cluster', 'arc', 'ScalingUp'],
   ])('a leader of one voter, beside pods of %s that reject its token', async (_, cluster, reason) => {
     const world = loginWorld();
     world.store.voters('arc-0');

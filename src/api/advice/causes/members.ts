@@ -32,9 +32,20 @@ export const memberCauses = {
   },
   PodsNotCreated: {
     meaning:
-      'With OrderedReady, the StatefulSet creates no further pod until one is Ready, and none is Ready without ' +
-      'quorum.',
-    remedy: 'Recreate the StatefulSet as Parallel (docs/runbooks/quorum-lost.md#if-no-pod-is-created).',
+      'A desired pod does not exist. A quota or an admission rule may forbid it. With OrderedReady, the ' +
+      'StatefulSet also waits for each pod to be Ready, which may need a quorum.',
+    remedy:
+      'Read the events of the StatefulSet. If its pods wait for a quorum, recreate it as Parallel ' +
+      '(docs/runbooks/quorum-lost.md#if-no-pod-is-created).',
+  },
+  NotPromoted: {
+    meaning: 'A member is live but does not vote, although others of its StatefulSet do.',
+    remedy:
+      'On etcd, promote it. On Vault and OpenBao, check the state of autopilot (docs/runbooks/member-missing.md).',
+  },
+  NotRegistered: {
+    meaning: 'An Arc node is a live member, but the leader has lost it from its registry and refuses its changes.',
+    remedy: 'Upgrade Arc to 26.09.2 or later (docs/stores/arc.md#restarts).',
   },
   VolumesLost: {
     meaning: 'So many PVCs were deleted or replaced that the voters with data are not a quorum.',

@@ -27,7 +27,10 @@ export const reportCauses = {
     meaning: 'The query of a pod failed. The message quotes the error.',
     remedy: 'Check the port, the scheme, the credentials and the log of the pod.',
   },
-  PodStaysOutside: { meaning: 'A pod is not configured to join the cluster, so it was not queried.', remedy: '' },
+  PodStaysOutside: {
+    meaning: 'A pod is not configured to join the cluster, so the store is Healthy without it.',
+    remedy: '',
+  },
   MemberNotLive: {
     meaning: 'A member does not follow the leader, or has no pod in these StatefulSets.',
     remedy: 'Read the log of its pod (docs/runbooks/voter-not-live.md).',

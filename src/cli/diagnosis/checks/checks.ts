@@ -10,6 +10,7 @@ import { checkReplacements } from './replacements.ts';
 import type { DraftReport } from '../report.ts';
 import { checkSetup } from '../setup/setup.ts';
 import type { Subject } from '../subject.ts';
+import { checkTimeLeft } from './time-left.ts';
 import { checkUnknownCauses } from './unknown-causes.ts';
 import { checkWaiting } from './waiting.ts';
 
@@ -31,6 +32,7 @@ export const diagnosisChecks: readonly DiagnosisCheck[] = [
   { run: checkReplacements },
   { run: checkUnknownCauses },
   { run: checkDeadMembers },
+  { run: checkTimeLeft },
   { run: checkDeletingPvcs },
   { run: checkWaiting, onlyExplains: true },
   { run: checkDeletionGuard, onlyExplains: true },

@@ -19,6 +19,7 @@ import { operationOf } from '../operation.ts';
 import type { DraftReport, Report } from '../report.ts';
 import { optionalRead } from '../unread.ts';
 import type { QueriedStore, DiagnosisSource, Subject } from '../subject.ts';
+import { withOperatorVerdict } from './operator-verdict.ts';
 
 interface Options {
   /** Skips the checks that only explain the verdict. */
@@ -40,7 +41,7 @@ export async function diagnoseStore(session: Session, source: DiagnosisSource, o
     const checked = await run(diagnosis, subject);
     diagnosis = onlyExplains ? { ...checked, headlines: diagnosis.headlines } : checked;
   }
-  return withVerdict(diagnosis);
+  return withVerdict(withOperatorVerdict(diagnosis, subject.cluster));
 }
 
 /** The only place that computes a verdict. */

@@ -59,7 +59,7 @@ async function volatilePath(type: StoreType, { set, pod, server }: ServerPod, { 
     return pathOutsidePvcs(locateReported(type, reported, pod.spec)(pod.spec) ?? [], pod.spec);
   const hints = inspection?.discovered.group.find((each) => each.set.name === set.name)?.hints ?? {};
   const outside = (directory: string | undefined) =>
-    pathOutsidePvcs(dataPathsOf(type, server, directory) ?? [], pod.spec);
+    pathOutsidePvcs(dataPathsOf(type, server, pod.spec, directory) ?? [], pod.spec);
   if (outside(hints.dataDirectory) === undefined) return undefined;
   return outside(await configuredDataDirectory(reads, { type, set, container: server, hints }, pod.spec));
 }

@@ -2,6 +2,7 @@ import { conditionTypes } from '../../../api/conditions.ts';
 import type { ConditionType } from '../../../api/conditions.ts';
 import type { ScalingPlan } from '../../plan/scaling.ts';
 import { quorumHealth, readiness, scaleDownSafety } from './health.ts';
+import { joining } from './joining.ts';
 import { membersSync } from './members-sync.ts';
 import { overduePod, overdueRemoval } from './overdue.ts';
 import { disksUnseen, memberStuck, reconciliation, removalBlocked, stall } from './progress.ts';
@@ -21,7 +22,7 @@ export function draftConditions(results: Results): readonly (readonly [Condition
   const blocker = failing ?? replacement.stalled;
   const { reconciling, stalled } = blocker ? { stalled: blocker } : progressOf(ongoing, results);
   const found: Record<ConditionType, Reported | undefined> = {
-    Ready: readiness(results, { health, stalled: failing, reconciling: ongoing ?? replacement.ongoing }),
+    Ready: readiness(results, { health, failing, stalled, reconciling: ongoing ?? replacement.ongoing }),
     QuorumHealthy: health,
     MembersInSync: membersSync(results),
     ScaleDownSafe: scaleDownSafety(results),
@@ -29,7 +30,7 @@ export function draftConditions(results: Results): readonly (readonly [Condition
     Scaled: results.scaling?.finding,
     SizeContested: results.scaling?.contested,
     DisruptionGuarded: guard.condition,
-    Reconciling: stalled ? undefined : (reconciling ?? replacement.ongoing),
+    Reconciling: stalled ? undefined : (reconciling ?? replacement.ongoing ?? joining(results)),
     Stalled: stalled,
     Suspended: undefined,
   };

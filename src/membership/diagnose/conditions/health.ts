@@ -8,17 +8,21 @@ import { describeReplicaProblems } from '../../../api/replica-problems.ts';
 import { isTested } from '../../../api/stores.ts';
 import { formatTime } from '../../../ports/wall-time.ts';
 import type { Assessment } from '../../assess/assessment.ts';
-import { isExpectedBack, notLive } from '../../assess/member-liveness.ts';
+import { notLive } from '../../assess/member-liveness.ts';
+import type { MemberStanding } from '../../assess/standings.ts';
+import { isWhole } from '../../assess/standings.ts';
 import { viewLabel } from '../../model/identity.ts';
 import { lastingFailureIn } from '../../state/copy-history.ts';
 import { lastingProblemOf } from '../../state/replica-problems.ts';
 import { startingReason } from '../../views/cold-start.ts';
 import { describeDeletingPvcs } from '../../views/volumes.ts';
 import { describeObserved } from '../advice/driver-facts.ts';
+import type { Draft } from '../advice/explain.ts';
 import { inWords } from '../advice/in-words.ts';
 import { outsideAdvice } from '../pods/outside.ts';
 import { dataLossAdvice, lockoutAdvice, podAdvice, quorumLostAdvice } from '../pods/quorum.ts';
 import { startingAdvice } from '../pods/starting.ts';
+import { joining } from './joining.ts';
 import { blockedDeparture, membershipFault } from './members-sync.ts';
 import { whyRemovalsAreUnsupported } from './progress.ts';
 import type { Reported, Results } from './results.ts';
@@ -26,6 +30,9 @@ import { noPodReady } from './serving.ts';
 
 interface Parts {
   readonly health: Reported;
+  /** A stall that stops the operator or the store. */
+  readonly failing: Reported | undefined;
+  /** Any stall, also that of overdue work. */
   readonly stalled: Reported | undefined;
   readonly reconciling: Reported | undefined;
 }
@@ -106,38 +113,44 @@ function untestedVersions({ context: { raft, settings } }: Results): string | un
   return `${store.name} ${untested.join(', ')} is outside the tested range (${range}): see docs/stores/README.md.`;
 }
 
-function summary(results: Results, { health, stalled, reconciling }: Parts): Reported {
-  const missing = missingVoters(results);
-  const failing = stalled && ({ ...stalled, status: 'False' } as const);
+function summary(results: Results, { health, failing: stall, stalled, reconciling }: Parts): Reported {
+  const { context, standings, waits } = results;
+  const failing = stall && ({ ...stall, status: 'False' } as const);
   const faults = [
     { source: health.status === 'False' ? 'QuorumLost' : 'QuorumUnknown', fault: health.status !== 'True' && health },
     { source: failing?.reason === 'StoreAlarm' ? 'StoreAlarm' : 'Stalled', fault: failing },
-    { source: 'Serving', fault: noPodReady(results.context) },
+    { source: 'Serving', fault: noPodReady(context) },
     { source: 'Membership', fault: membershipFault(results) },
     { source: 'Member', fault: blockedDeparture(results) ?? reconciling },
   ];
   const [finding] = ranked(faults).flatMap(({ fault }) => fault || []);
-  if (finding) return { ...finding, message: text`${finding.message}${notLive(missing, results.context)}` };
-  const { liveVoters, quorum } = results.context.raft;
-  const isBehind = results.assessments.some(({ target }) => lastingProblemOf(target.id, results.context));
-  if (missing.length === 0 && !isBehind)
-    return hasUnmanagedVoter(results) ? { ...health, reason: 'Unmanaged' } : health;
-  const risk = missing.length === 0 || liveVoters.length > quorum ? '' : ' Losing one more voter will break quorum.';
-  return { ...health, reason: 'VoterNotLive', message: text`${health.message}${risk}` };
+  if (finding) return { ...finding, message: text`${finding.message}${notLive(missingVoters(results), context)}` };
+  if (isWhole(standings) && waits.length === 0 && !stalled) return health;
+  const { reason, message } = shortfall(results, stalled);
+  return { ...health, reason, message: sentences(health.message, message) };
 }
 
-/** Such a voter may be healthy or long dead, and only a user can tell. */
-function hasUnmanagedVoter({ assessments }: Results): boolean {
-  return assessments.some(
-    ({ suffrage, live, refusal }) => suffrage === 'Voter' && !live && refusal.verdict === 'Unmanaged',
-  );
+/** Why a store that is Ready is not Healthy. */
+function shortfall(results: Results, stalled: Reported | undefined): { reason: Reason; message?: Draft } {
+  const { context, assessments, standings } = results;
+  const having = (...some: readonly (MemberStanding | undefined)[]) =>
+    assessments.find(({ target }) => some.includes(standings.members.get(target.id)));
+  if (having('NotLive', 'Behind')) {
+    const isTight = missingVoters(results).length > 0 && context.raft.liveVoters.length <= context.raft.quorum;
+    return { reason: 'VoterNotLive', ...(isTight && { message: 'Losing one more voter will break quorum.' }) };
+  }
+  if (having('Unmanaged')) return { reason: 'Unmanaged' };
+  const known = stalled ?? joining(results) ?? having('Departing')?.refusal;
+  if (known) return known;
+  return results.waits.some(({ kind }) => kind === 'Rollout')
+    ? { reason: 'RolloutWaiting', message: 'A guarded rollout is unfinished.' }
+    : { reason: 'Settling', message: 'A change of the members is not verified to be complete.' };
 }
 
-/** Voters with desired pods that are not live, although there is a leader. */
-function missingVoters({ context, assessments }: Results): readonly Assessment[] {
-  if (!context.state.leader) return [];
+/** Voters with desired pods that are not live. */
+function missingVoters({ assessments, standings }: Results): readonly Assessment[] {
   return assessments.filter(
-    ({ suffrage, live, target }) => suffrage === 'Voter' && !live && isExpectedBack(target, context),
+    ({ suffrage, target }) => suffrage === 'Voter' && standings.members.get(target.id) === 'NotLive',
   );
 }
 

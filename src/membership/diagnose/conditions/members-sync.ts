@@ -7,9 +7,8 @@ import { hasLostDisk } from '../../checks/disk-checks.ts';
 import { isDesired } from '../../model/observation.ts';
 import { isBeingRemoved } from '../../state/removal-progress.ts';
 import { isHibernating } from '../../views/hibernation.ts';
-import { explain } from '../advice/explain.ts';
 import type { Draft } from '../advice/explain.ts';
-import { withStuckPodAdvice } from '../guard/stuck-pod.ts';
+import { missingPods } from './joining.ts';
 import type { Reported, Results } from './results.ts';
 import { rejoining } from './progress.ts';
 
@@ -40,11 +39,8 @@ export function membershipFault(results: Results): Reported | undefined {
       message: text`Dead members not yet removed: ${namesOf(dead)}. ${describePendingRemoval(dead)}`,
     };
   }
-  const strays = absentees
-    .filter(({ isMissing }) => isMissing)
-    .map(({ pod, message }) => ({ pod, message: withStuckPodAdvice(explain(message, results), pod, context) }));
   // Pods about which the same would be said share one sentence.
-  const causes = [...Map.groupBy(strays, ({ message }) => render(message)).values()].map(
+  const causes = [...Map.groupBy(missingPods(results), ({ message }) => render(message)).values()].map(
     (alike) =>
       text`${alike.map(({ pod }) => pod).join(', ')}: ${sentences(...alike.slice(0, 1).map(({ message }) => message))}`,
   );

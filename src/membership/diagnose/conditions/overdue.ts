@@ -68,8 +68,12 @@ function overdueRequest(results: Results): Reported | undefined {
 }
 
 function overdueMember(results: Results): Reported | undefined {
-  const [member] = overdueMembers('Removal', results);
-  if (!member || !results.context.settings.automatic) return undefined;
+  const { context, waits } = results;
+  const isHeld = ({ target }: Assessment) =>
+    waits.some(({ kind, member, heldSince }) => kind === 'Removal' && member === target.id && heldSince !== undefined);
+  // With a leader, only a user can hold a removal.
+  const member = overdueMembers('Removal', results).find((each) => !context.state.leader || !isHeld(each));
+  if (!member || !context.settings.automatic) return undefined;
   const late = `The removal of ${labelOf(member.target)} is more than ${describeDeadline('Removal')} late.`;
   return stalled('DeadVoterPending', text`${late} ${member.refusal.message}`);
 }

@@ -46,8 +46,9 @@ function findingsIn(condition: GuardDiagnosis['condition']): readonly Finding[] 
 /** A restarted operator reports what it did before, so that it has nothing to write. */
 function unchanged(context: Unpolled): GuardDiagnosis {
   const { conditions = [], findings = [] } = context.facts.cluster.status;
+  const stored = conditions.find(({ type }) => type === 'DisruptionGuarded');
   return {
-    condition: conditions.find(({ type }) => type === 'DisruptionGuarded'),
+    condition: stored as GuardDiagnosis['condition'],
     findings: findings
       .filter(({ source }) => source === 'DisruptionGuard')
       .map((finding) => restoreFinding(finding, siteOf(context))),
