@@ -291,4 +291,4 @@ export type Reason = keyof typeof texts;
 
 export const reasonTexts: Readonly<Record<Reason, Definition>> = texts;
 
-export const reasons = Object.keys(texts) as readonly Reason[];
+export const reasons: readonly Reason[] = Object.keys(texts).filter((key): key is Reason => key in texts);

@@ -63,7 +63,7 @@ describe('a desired pod that does not exist', () => {
   });
 });
 
-test('a scale-up in which each pod takes 25 minutes alarms nobody', () => {
+test('a scale-up in which each pod takes 25 minutes raises no alarm', () => {
   const pods = ['arc-3', 'arc-4', 'arc-5'];
   const world = arc().scale('arc', 6);
   for (const pod of pods) world.pod(pod, 'absent');

@@ -48,6 +48,7 @@ function unchanged(context: Unpolled): GuardDiagnosis {
   const { conditions = [], findings = [] } = context.facts.cluster.status;
   const stored = conditions.find(({ type }) => type === 'DisruptionGuarded');
   return {
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a reason of a newer version is only written back
     condition: stored as GuardDiagnosis['condition'],
     findings: findings
       .filter(({ source }) => source === 'DisruptionGuard')
