@@ -78,8 +78,12 @@ const withServers: readonly Step[] = [
   }),
   admission('oldest'),
   real(script('runbooks: commands as written', 'test/documents/runbooks.check.ts')),
-  endToEnd('end-to-end tests: core cases of replace', 'replace', {
-    env: { NATS: '2.15' },
+  endToEnd('Kubernetes oldest: the owner of a namespace', 'charts', {
+    env: { KUBERNETES: 'oldest', NATS: '2.15' },
+    select: { titles: ['^before the CRD .* NATS '] },
+  }),
+  endToEnd('Kubernetes oldest: core cases of replace', 'replace', {
+    env: { KUBERNETES: 'oldest', NATS: '2.15' },
     select: { titles: replacements },
   }),
   real({ ...jest('container tests', 'container'), shown: /are skipped/, after: [image.name] }),

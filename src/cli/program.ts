@@ -186,6 +186,7 @@ export function programOf(host: Host, conclude: (verdict: CommandOutcome) => voi
     .option('--dry-run', 'Only print the plan')
     .option('-y, --yes', 'Do not prompt for confirmation')
     .option('--accept-data-loss', 'Accept the loss of the data that the plan lists')
+    .option('--no-backup', 'Do not keep the old volume')
     .option('--script-joins', 'Confirm that an empty pod joins the existing cluster')
     .option('--others-have-data', 'Confirm that the cluster has your data, although it omits many pods')
     .option('--volume-fits', 'Confirm that the pod gets an empty volume that is large enough')

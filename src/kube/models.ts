@@ -2,6 +2,7 @@
 import type * as client from '@kubernetes/client-node';
 
 export type ConfigMap = Stored<client.V1ConfigMap>;
+export type CoreEvent = Stored<client.CoreV1Event>;
 export type CustomResourceDefinition = Stored<client.V1CustomResourceDefinition>;
 export type Deployment = Stored<client.V1Deployment>;
 export type Event = Stored<client.EventsV1Event>;
@@ -13,6 +14,7 @@ export type PersistentVolume = Stored<client.V1PersistentVolume>;
 export type PersistentVolumeClaim = Stored<client.V1PersistentVolumeClaim>;
 export type Pod = Stored<client.V1Pod>;
 export type PodDisruptionBudget = Stored<client.V1PodDisruptionBudget>;
+export type ResourceQuota = Stored<client.V1ResourceQuota>;
 export type Secret = Stored<client.V1Secret>;
 export type Service = Stored<client.V1Service>;
 export type StatefulSet = Stored<client.V1StatefulSet>;

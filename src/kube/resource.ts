@@ -26,6 +26,8 @@ export const statefulSets = namespaced<k8s.StatefulSet>('apps', 'statefulsets');
 export const podDisruptionBudgets = namespaced<k8s.PodDisruptionBudget>('policy', 'poddisruptionbudgets');
 export const leases = namespaced<k8s.Lease>('coordination.k8s.io', 'leases');
 export const events = namespaced<k8s.Event>('events.k8s.io', 'events');
+export const coreEvents = namespaced<k8s.CoreEvent>('', 'events');
+export const resourceQuotas = namespaced<k8s.ResourceQuota>('', 'resourcequotas');
 export const selfSubjectReviews = clusterScoped('authentication.k8s.io', 'selfsubjectreviews');
 export const admissionPolicies = clusterScoped<k8s.ValidatingAdmissionPolicy>(
   'admissionregistration.k8s.io',

@@ -15,9 +15,10 @@ import { openBaoChart } from './charts/openbao.ts';
 import { rqliteChart } from './charts/rqlite.ts';
 import { vaultChart } from './charts/vault.ts';
 import { weaviateChart } from './charts/weaviate.ts';
+import { withoutOperator } from './charts/without-operator.ts';
 import { ConcurrencyLimiter } from './harness/run/concurrency-limiter.ts';
 import { runsAll } from './harness/run/selection.ts';
-import { isSelected } from './harness/run/store-versions.ts';
+import { isOlder, isSelected } from './harness/run/store-versions.ts';
 import { Site } from './plugin/site.ts';
 import { User } from './plugin/user.ts';
 import type { StoreName } from './stores.ts';
@@ -69,6 +70,16 @@ let site: Site;
 
 beforeAll(async () => void (site = await Site.start()), timeout);
 afterAll(async () => site.stop());
+
+describe('before the CRD is installed, the owner of a namespace serves a', () => {
+  for (const { title, store, namespace, chart } of cases) {
+    // Before NATS 2.15, every replacement may lose data.
+    if (!isSelected(store) || !['etcd', 'vault', 'nats'].includes(store) || (store === 'nats' && isOlder(store)))
+      continue;
+    const own = `owned-${namespace}`;
+    test(`chart: ${title}`, async () => Journey.take(await User.in(site, own), chart(own), withoutOperator), timeout);
+  }
+});
 
 describe('the plugin guards a', () => {
   const limiter = new ConcurrencyLimiter();

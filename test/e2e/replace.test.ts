@@ -39,7 +39,7 @@ const cases = [
   ['etcd', 'two of five under OrderedReady', twoOfFiveInOrder],
   ['etcd', 'two of five with a fixed peer list', twoOfFiveWithFixedPeers],
   ['etcd', 'the commands for a script, which run only once', etcd.scripted],
-  ['etcd', 'no RaftCluster and no operator', etcd.withoutOperator],
+  ['etcd', 'no RaftCluster and no operator', etcd.withoutOperator, 'without the CRD'],
   ['etcd', 'refused beside a restart', etcd.besideRestart],
   ['etcd', 'killed after every step', interruptions.killedAfterEveryStep],
   ['etcd', 'killed, and the next run waits for the Lease', interruptions.leaseExpires],
@@ -76,7 +76,11 @@ beforeAll(async () => {
 }, timeout);
 afterAll(async () => suite.stop());
 
-for (const [index, [store, name, run]] of cases.entries()) {
+/** The CRD is cluster-wide, so the cases without it come first, and the others wait for them. */
+const ordered = cases.toSorted((a, b) => Number(a[3] === undefined) - Number(b[3] === undefined));
+const early: Promise<void>[] = [];
+
+for (const [index, [store, name, run, isEarly]] of ordered.entries()) {
   if (!isSelected(store)) continue;
   const title = `replace on ${store}: ${name}`;
   const scenario = { title, store, run, generation: store === 'arc' ? 'B' : 'A', skipsSnapshots: true } as const;
@@ -86,5 +90,11 @@ for (const [index, [store, name, run]] of cases.entries()) {
     await Scene.run(suite, namespace, scenario);
     show(namespace, 'Passed.');
   };
-  test.concurrent(title, async () => limiter.take(start), timeout);
+  const takeTurn = async () => {
+    if (!isEarly) await Promise.allSettled(early);
+    const running = limiter.take(start);
+    if (isEarly) early.push(running);
+    await running;
+  };
+  test.concurrent(title, takeTurn, timeout);
 }

@@ -7,14 +7,17 @@ import type { CommandOutcome } from '../io/outcome.ts';
 import type { Line } from '../io/terminal.ts';
 import { requireYes } from '../io/user.ts';
 import type { Session } from '../kube/session.ts';
+import type { Aborted } from '../replace/end/abort.ts';
 import { requireSameBasis } from '../replace/plan/consent.ts';
 import { forUser } from '../replace/plan/plan.ts';
-import { neededPods, prepare, replacementRefusalOf, requirePermissions } from '../replace/run/prepare.ts';
+import type { NeededFlag } from '../replace/plan/procedure.ts';
+import { checkQuotas } from '../replace/plan/quotas.ts';
+import { missingFlags, neededPods, prepare, replacementRefusalOf, requirePermissions } from '../replace/run/prepare.ts';
 import type { PlanFlags, PodPlan, Preparation } from '../replace/run/prepare.ts';
 import { inspectTarget, targetWords } from '../replace/read/target.ts';
 import { inOrder } from '../replace/request.ts';
 import type { Request } from '../replace/request.ts';
-import { abort } from '../replace/end/abort.ts';
+import { abort, releaseLeases } from '../replace/end/abort.ts';
 import { backupOf, readOldVolumes, StorageReused } from '../replace/end/kept-volumes.ts';
 import type { Backup, OldVolume } from '../replace/end/kept-volumes.ts';
 import { oldVolumeLines } from '../replace/end/last-lines.ts';
@@ -30,6 +33,7 @@ export interface ReplaceFlags extends StoreFlags, PlanFlags {
   readonly scriptJoins?: true;
   readonly othersHaveData?: true;
   readonly volumeFits?: true;
+  readonly backup?: boolean;
   readonly abort?: true;
   readonly wait?: boolean;
   /** Milliseconds. Zero means no limit. */
@@ -38,11 +42,20 @@ export interface ReplaceFlags extends StoreFlags, PlanFlags {
 
 /** What `-o json` prints, with `verdict` and `message`. */
 export interface ReplaceReport<Words = string> {
-  plan: readonly PodPlan[];
+  plan: readonly PlanEntry<Words>[];
   steps: Replacer['steps'];
   /** The pods that have a new volume. */
   replaced: readonly string[];
   keptVolumes: readonly Backup<Words>[];
+}
+
+interface PlanEntry<Words> {
+  readonly pod: string;
+  readonly notes: readonly Words[];
+  /** The data that may be lost, and why an old volume cannot be kept. */
+  readonly losses: readonly string[];
+  readonly isForced: boolean;
+  readonly missingFlags: readonly NeededFlag[];
 }
 
 interface Run {
@@ -86,6 +99,7 @@ function requestOf(targets: Targets, flags: ReplaceFlags): Request {
     scriptJoins: !!flags.scriptJoins,
     volumeFits: !!flags.volumeFits,
     othersHaveData: !!flags.othersHaveData,
+    noBackup: flags.backup === false,
   };
 }
 
@@ -96,18 +110,20 @@ async function planAndRun(run: Run, targets: Targets): Promise<string> {
   run.reach = (message) => forUser(message, { inspection });
   const request = requestOf(targets, flags);
   const preparation = await prepare(session, inspection, request, flags);
-  report.plan = preparation.plans.map(({ pod, notes, losses, isForced }) => ({ pod, notes, losses, isForced }));
-  const refusal = replacementRefusalOf(preparation.plans, flags);
+  let { plans } = preparation;
+  report.plan = plans.map((plan) => entryOf(plan, flags));
+  const refusal = replacementRefusalOf(plans, flags);
   if (refusal) throw refusal;
   try {
     await requirePermissions(session, preparation);
-    await checkWrites(run, preparation);
+    plans = await checkWrites(session, plans);
+    report.plan = plans.map((plan) => entryOf(plan, flags));
   } finally {
-    if (!output) terminal.print(report.plan.flatMap(planLines));
+    if (!output) terminal.print(plans.flatMap((plan) => planLines(plan, flags)));
   }
   if (flags.dryRun) {
     await requireFree(preparation.leases);
-    return 'Dry run: nothing was changed.';
+    return endDryRun(plans, flags);
   }
   const names = request.pods.join(', ');
   if (!flags.yes) requireYes(await session.prompt?.(`Replace ${names} in namespace ${namespace}? [y/N] `));
@@ -115,19 +131,34 @@ async function planAndRun(run: Run, targets: Targets): Promise<string> {
   return runUnderLeases(run, preparation);
 }
 
-/** A run that follows an unfinished one starts anyway, because it may have to release the pod. */
-async function checkWrites({ session, report }: Run, { plans }: Preparation): Promise<void> {
-  if (plans.some(({ subject }) => subject?.isHeld === true)) return;
-  for (const { pod, subject } of plans) {
-    const gaps = subject ? await sendDryRuns(session.api, subject) : [];
-    report.plan = report.plan.map((plan) => (plan.pod === pod ? { ...plan, notes: [...plan.notes, ...gaps] } : plan));
+/** Adds what could not be checked. A run that follows an unfinished one starts anyway, because it may have to release the pod. */
+async function checkWrites({ api, namespace }: Session, plans: readonly PodPlan[]): Promise<readonly PodPlan[]> {
+  if (plans.some(({ subject }) => subject?.isHeld === true)) return plans;
+  const pvcs = plans.flatMap(({ subject }) => subject?.volumes.data ?? []);
+  const quotaGaps = await checkQuotas(api, namespace, pvcs);
+  const checked: PodPlan[] = [];
+  for (const plan of plans) {
+    const gaps = plan.subject ? [...(await sendDryRuns(api, plan.subject)), ...quotaGaps] : [];
+    checked.push({ ...plan, notes: [...plan.notes, ...gaps] });
   }
+  return checked;
+}
+
+/** Has the exit status with which the real run would be refused, so that a script can use it as a gate. */
+function endDryRun(plans: readonly PodPlan[], flags: ReplaceFlags): string {
+  const done = 'Dry run: nothing was changed.';
+  const missing = new Set(plans.flatMap((plan) => missingFlags(plan, flags)).map(({ flag }) => flag));
+  if (missing.size === 0) return done;
+  const message = `${done} The real run needs ${[...missing].join(' and ')}.`;
+  throw plans.some(({ waivers }) => waivers.length > 0) ? new CommandError(message) : new RefusedError(message);
 }
 
 /** Does not wait for the Lease of a killed run. Throws `RefusedError` unless there are no such pods. */
 async function giveBack(session: Session, pods: readonly string[]): Promise<void> {
-  const notes: string[] = [];
-  for (const pod of pods) notes.push(...(await abort(session, pod)).notes);
+  const results: Aborted[] = [];
+  for (const pod of pods) results.push(await abort(session, pod));
+  await releaseLeases(session, results);
+  const notes = results.flatMap((result) => result.notes);
   if (notes.length > 0) throw new RefusedError(sentences('The store has no verified leader.', ...notes));
 }
 
@@ -139,7 +170,9 @@ async function runUnderLeases(run: Run, preparation: Preparation): Promise<strin
   const replacer = new Replacer({
     ...preparation,
     session,
-    consent: new Map(plans.map((plan) => [plan.pod, flags.acceptDataLoss ? plan : { ...plan, losses: [] }])),
+    consent: new Map(
+      plans.map((plan) => [plan.pod, flags.acceptDataLoss ? plan : { ...plan, losses: [], unkept: [] }]),
+    ),
     waits: flags.wait !== false,
     timeout: timeoutOf(flags),
     interrupted,
@@ -167,6 +200,20 @@ async function runUnderLeases(run: Run, preparation: Preparation): Promise<strin
   }
 }
 
-function planLines({ pod, notes, losses }: PodPlan): readonly Line[] {
-  return [`Plan for pod ${pod}:`, ...notes, ...losses.map((loss) => `May be lost: ${loss}`), ''];
+function entryOf(plan: PodPlan, flags: ReplaceFlags): PlanEntry<Message> {
+  const { pod, notes, losses, unkept, isForced } = plan;
+  return { pod, notes, losses: [...losses, ...unkept], isForced, missingFlags: missingFlags(plan, flags) };
+}
+
+function planLines(plan: PodPlan, flags: ReplaceFlags): readonly Line[] {
+  const missing = missingFlags(plan, flags);
+  const isAccepted = (risk: string) => missing.every(({ reason }) => reason !== risk);
+  return [
+    `Plan for pod ${plan.pod}:`,
+    ...plan.notes,
+    ...plan.unkept.filter(isAccepted).map((cause) => `No backup: ${cause}`),
+    ...plan.losses.filter(isAccepted).map((loss) => `May be lost: ${loss}`),
+    ...missing.map(({ flag, reason }) => `Needs ${flag}: ${reason}`),
+    '',
+  ];
 }

@@ -15,7 +15,7 @@ import type { Snapshot } from '../kube/snapshot.ts';
 import { notesOf } from '../report/data.ts';
 import { diagnoseStore } from '../diagnosis/checks/diagnose-store.ts';
 import { firstPoll } from '../operation/first-poll.ts';
-import { hookRefusal, hookWarnings } from '../restart/hooks.ts';
+import { hookRefusal, hookWarnings } from '../operation/hooks.ts';
 import { leasesOf, requireFree } from '../operation/lease.ts';
 import { stalledChange } from '../operation/operator-facts.ts';
 import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
@@ -102,12 +102,16 @@ async function planAndRun(
   report.plan = order.map((each) => ({ ...each, outdated: isOutdated(each.pod, poll.snapshot) }));
   for (const note of requested.notes) warn(note);
   if (!output && order.length > 0) terminal.print(planTable(report.plan));
-  if (next.kind === 'refused') throw refusalFor(next, plan, poll.cluster);
+  if (next.kind === 'refused' && next.isAcceptable !== true) throw refusalFor(next, plan, poll.cluster);
   for (const each of warnings) warn(each);
   for (const each of streamWarnings(selection.selected, poll.cluster.context)) warn(each);
   const hooks = hookWarnings(selection.pods, inspection.discovered.group);
   for (const hook of hooks) warn(hook);
-  if (hooks.length > 0 && (flags.yes || flags.dryRun) && !flags.allowPrestopHook) throw new RefusedError(hookRefusal);
+  const needsHookFlag = hooks.length > 0 && (flags.yes ?? flags.dryRun ?? false) && !flags.allowPrestopHook;
+  if (next.kind === 'refused' || needsHookFlag) {
+    const loss = next.kind === 'refused' && refusalFor(next, plan, poll.cluster).advice;
+    throw new RefusedError(sentences(loss, needsHookFlag && hookRefusal));
+  }
 
   if (flags.dryRun) {
     await requireFree(leases);

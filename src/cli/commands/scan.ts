@@ -20,7 +20,6 @@ import { cachedReads } from '../kube/cached-reads.ts';
 import { diagnoseStore, withVerdict } from '../diagnosis/checks/diagnose-store.ts';
 import type { Subject } from '../diagnosis/subject.ts';
 import { ifPermitted } from '../diagnosis/unread.ts';
-import { Forbidden } from '../kube/api.ts';
 import { detailsLine, overviewOf } from '../report/overview.ts';
 import type { Report } from '../diagnosis/report.ts';
 import type { Session } from '../kube/session.ts';
@@ -85,11 +84,10 @@ export async function scan(session: Session, flags: ScanFlags): Promise<CommandO
   return worstOf(reports.map(({ verdict }) => verdict));
 }
 
-/** Empty without the CRD. The API server denies a list even then, if the permission is missing. */
+/** Empty without the CRD. */
 async function listRaftClusters({ api }: Session, namespace: string | undefined) {
-  return api.list(raftClusterResource, { namespace }).catch(async (error: unknown) => {
+  return api.list(raftClusterResource, { namespace }).catch((error: unknown) => {
     if (error instanceof KubeError && error.code === 'unknownKind') return [];
-    if (error instanceof Forbidden && !(await api.serves(raftClusterResource).catch(() => true))) return [];
     throw error;
   });
 }

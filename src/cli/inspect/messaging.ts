@@ -17,7 +17,9 @@ export function createTunnelMessaging(tunnels: Tunnels, readOnlySubjects: readon
     const connection = await createMessaging(async () => tunnel)({ ...target, timeout });
     return {
       request: async (subject, body) => {
-        if (readOnlySubjects.includes(subject)) return connection.request(subject, body);
+        const wildcard = subject.replace(/\.[^\s.]+$/, '.*');
+        if (readOnlySubjects.includes(subject) || readOnlySubjects.includes(wildcard))
+          return connection.request(subject, body);
         throw new MessagingError('forbidden', `the plugin does not publish to ${subject}`);
       },
       close: () => connection.close(),

@@ -10,13 +10,15 @@ interface Extras {
   readonly withConsumers?: boolean;
   /** The groups that only stopped members hold. Listing them needs the client port. */
   readonly withHidden?: boolean;
+  /** The same for consumers. It needs both of the above. */
+  readonly withHiddenConsumers?: boolean;
 }
 
 /** Undefined if the store has no replica groups. */
 export async function readGroupPlacement(
   { forward, clock }: Session,
   inspection: Inspection,
-  { withConsumers = false, withHidden = false }: Extras,
+  { withConsumers = false, withHidden = false, withHiddenConsumers = false }: Extras,
 ): Promise<ReplicaPlacement | undefined> {
   const { access, context, snapshot, discovered } = inspection;
   const { readReplicas } = drivers[access.spec.store.type];
@@ -26,7 +28,12 @@ export async function readGroupPlacement(
   try {
     await tunnels.prepare(responding, discovered.port);
     return await withNodes({ ...access, tunnels, clock }, responding, async (nodes) =>
-      readReplicas(withHidden ? nodes : nodes.map(withoutClientPort), withConsumers, (delay) => clock.sleep(delay)),
+      readReplicas(
+        withHidden ? nodes : nodes.map(withoutClientPort),
+        withConsumers,
+        (delay) => clock.sleep(delay),
+        withHiddenConsumers,
+      ),
     );
   } finally {
     tunnels.close();

@@ -16,6 +16,10 @@ const recordSchema = z.object({
   changesMembers: z.boolean().optional(),
   /** The user passed `--others-have-data`, which a run that only waits for the new pod need not repeat. */
   othersHaveData: z.boolean().optional(),
+  /** The old pod has a preStop hook that may remove its member. Version 0.5.0 recorded neither this nor `requested`. */
+  hasHook: z.boolean().optional(),
+  /** All pods of the command. */
+  requested: z.array(z.string()).readonly().optional(),
   /** The old member, if it has to be removed. */
   member: z.string().optional(),
   peerUrl: z.string().optional(),

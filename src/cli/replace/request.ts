@@ -13,15 +13,18 @@ export interface Request {
   readonly othersHaveData?: boolean;
   /** The user has confirmed that the pods get empty volumes that are large enough. */
   readonly volumeFits?: boolean;
+  /** The old volumes need not be kept. */
+  readonly noBackup?: boolean;
 }
 
 /** The command for this request, with more flags. */
 export function requestStep(namespace: string, request: Request, wording: Wording, more: readonly string[] = []): Step {
-  const { store, pods, scriptJoins, othersHaveData, volumeFits } = request;
+  const { store, pods, scriptJoins, othersHaveData, volumeFits, noBackup } = request;
   const flags = [
     ...(scriptJoins ? ['--script-joins'] : []),
     ...(othersHaveData === true ? ['--others-have-data'] : []),
     ...(volumeFits === true ? ['--volume-fits'] : []),
+    ...(noBackup === true ? ['--no-backup'] : []),
     ...more,
   ];
   return step({ kind: 'RunReplacement', namespace, store, pods, flags }, wording);

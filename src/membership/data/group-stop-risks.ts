@@ -58,7 +58,7 @@ function unlistedRisks(
   const holdings = holdingsOf(id, facts);
   if (holdings.kind !== 'known' || holdings.hidden.length > 0)
     return [{ of: ['unlisted groups', placement.kind], message, isLasting: placement.kind === 'known' }];
-  if (holdings.groups.length === 0) return [];
+  if (holdings.groups.every(({ hiddenConsumers }) => hiddenConsumers?.length === 0)) return [];
   const consumers = `Pod ${pod} cannot list its consumers, and may hold the only copy of one.`;
   return [{ of: ['unlisted consumers'], message: consumers, isLasting: true, onlyIfOnceLive: true }];
 }

@@ -187,6 +187,8 @@ export interface ReplicaGroup {
   readonly progress?: string;
   /** The reporters that hold a replica. Absent unless a member that returns empty is known to get everything back from them. */
   readonly copies?: readonly string[];
+  /** Its consumers that no reporter holds. Absent unless they were listed. */
+  readonly hiddenConsumers?: readonly string[];
   /** A restart of a member erases its replica. */
   readonly isInMemory?: boolean;
   /** It is in memory, and its new replicas may not have the data yet. */

@@ -45,6 +45,7 @@ export interface StoreDriver {
     nodes: readonly AdminNode[],
     withConsumers?: boolean,
     sleep?: Sleep,
+    listsHiddenConsumers?: boolean,
   ) => Promise<ReplicaPlacement>;
   /** Compares the copies of each replica group on these pods. Sleeps for up to 2 s while any seem to differ. Never throws. */
   readonly compareCopies?: (nodes: readonly AdminNode[], sleep: Sleep) => Promise<CopyComparison>;

@@ -12,10 +12,12 @@ export const subjects = {
   evacuate: '$JS.API.SERVER.EVACUATE',
   userInfo: '$SYS.REQ.USER.INFO',
   streamNames: '$JS.API.STREAM.NAMES',
+  /** The last token is the stream. */
+  consumerNames: '$JS.API.CONSUMER.NAMES.*',
 } as const;
 
 /** The subjects that `readReplicas` publishes to. A request on them changes nothing. */
-export const readOnlySubjects: readonly string[] = [subjects.userInfo, subjects.streamNames];
+export const readOnlySubjects: readonly string[] = [subjects.userInfo, subjects.streamNames, subjects.consumerNames];
 
 /** Connects to the client port of `node`, within its timeout. Rejects with `MessagingError`. */
 export async function connect(node: AdminNode, user: MessagingUser | undefined): Promise<MessagingConnection> {

@@ -24,12 +24,11 @@ export function createNatsDriver(): StoreDriver {
       rejoinDelay: 300_000,
     },
     read: (node) => retention.during((keep) => read({ ...node, keep }, offline)),
-    readReplicas: (nodes, withConsumers, sleep) =>
+    readReplicas: (nodes, ...options) =>
       retention.forPlacement((keep) =>
         readReplicas(
           nodes.map((node) => ({ ...node, keep })),
-          withConsumers,
-          sleep,
+          ...options,
         ),
       ),
     compareCopies: (nodes, sleep) =>

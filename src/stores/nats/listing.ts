@@ -31,9 +31,13 @@ export async function listStreams(
   let account: string | undefined;
   try {
     return await withConnection(node, user, async (connection) => {
-      ({ account } = decodeResponse(userInfoSchema, await connection.request(subjects.userInfo, '')).data);
+      account = await readAccount(connection);
       await ready;
-      return { kind: 'listed', account, streams: await readPages(node, connection, user) };
+      return {
+        kind: 'listed',
+        account,
+        streams: await readNames({ node, connection, user }, 'streams', subjects.streamNames),
+      };
     });
   } catch (error) {
     const code = codeOf(error);
@@ -42,9 +46,20 @@ export async function listStreams(
   }
 }
 
+export async function readAccount(connection: MessagingConnection): Promise<string> {
+  return decodeResponse(userInfoSchema, await connection.request(subjects.userInfo, '')).data.account;
+}
+
+export interface Login {
+  readonly node: AdminNode;
+  readonly connection: MessagingConnection;
+  readonly user: MessagingUser | undefined;
+}
+
+const namesSchema = longList(1024, z.string().max(256)).nullish();
 const pageSchema = z.union([
   z.object({ error: apiErrorSchema }),
-  z.object({ total: z.int().min(0), offset: z.int(), streams: longList(1024, z.string().max(256)).nullable() }),
+  z.object({ total: z.int().min(0), offset: z.int(), streams: namesSchema, consumers: namesSchema }),
 ]);
 
 /** A page holds 1,024 names. */
@@ -54,24 +69,25 @@ const maxPages = 64;
  * The names are sorted, and paged by position. Each page repeats the last name of the one before, which shows that no
  * deletion has moved a name across the boundary.
  */
-async function readPages(
-  node: AdminNode,
-  connection: MessagingConnection,
-  user: MessagingUser | undefined,
+export async function readNames(
+  { node, connection, user }: Login,
+  kind: 'streams' | 'consumers',
+  subject: string,
 ): Promise<readonly string[]> {
   const names: string[] = [];
   for (let count = 0; count < maxPages; count++) {
     const last = names.pop();
     const offset = names.length;
-    const body = await connection.request(subjects.streamNames, JSON.stringify({ offset }));
+    const body = await connection.request(subject, JSON.stringify({ offset }));
     const page = decodeResponse(pageSchema, body);
     node.keep?.(page, body);
     if ('error' in page) throw new InvalidResponse(describeApiError(page.error, user));
-    const streams = page.streams ?? [];
-    if (page.offset !== offset || (last !== undefined && streams[0] !== last))
-      throw new InvalidResponse('the list of streams changed between two pages');
-    for (const name of streams) names.push(name);
+    if (page[kind] === undefined) throw new InvalidResponse(`the list of ${kind} is missing`);
+    const listed = page[kind] ?? [];
+    if (page.offset !== offset || (last !== undefined && listed[0] !== last))
+      throw new InvalidResponse(`the list of ${kind} changed between two pages`);
+    for (const name of listed) names.push(name);
     if (names.length >= page.total) return names;
   }
-  throw new InvalidResponse(`the list of streams is incomplete after ${maxPages} pages`);
+  throw new InvalidResponse(`the list of ${kind} is incomplete after ${maxPages} pages`);
 }

@@ -5,6 +5,7 @@ import { isOverLimit } from '../common/errors.ts';
 import { describeFailure } from './client.ts';
 import { compareStreams } from './copies.ts';
 import { groupsOf } from './groups.ts';
+import { withHiddenConsumers } from './hidden-consumers.ts';
 import { findHidden } from './hidden.ts';
 import { listStreams } from './listing.ts';
 import type { Listing } from './listing.ts';
@@ -20,6 +21,7 @@ export async function readReplicas(
   nodes: readonly AdminNode[],
   withConsumers = false,
   sleep: Sleep = async () => {},
+  listsHiddenConsumers = false,
 ): Promise<ReplicaPlacement> {
   const read = (node: AdminNode) => readReport(node, withConsumers);
   const reading = nodes.map(read);
@@ -41,11 +43,16 @@ export async function readReplicas(
   const leader = leaderAmong(all);
   if (!leader) return { kind: 'unknown', cause: withoutLeader(results) };
   const reports = all.filter((report) => follows(report, leader));
-  const groups = groupsOf(reports);
-  if ('kind' in groups) return groups;
-  const [hidden, compared] = await Promise.all([
-    findHidden({ leader, reports, groups, listings }),
+  const reported = groupsOf(reports);
+  if ('kind' in reported) return reported;
+  const readAgain = async () => {
+    const again = reportsIn(await Promise.allSettled(reports.map(({ node }) => read(node))));
+    return again.filter((report) => follows(report, leader));
+  };
+  const [hidden, compared, groups] = await Promise.all([
+    findHidden({ leader, reports, groups: reported, listings }),
     compareStreams(reports, sleep),
+    listsHiddenConsumers ? withHiddenConsumers(reported, leader.node, reports, readAgain) : reported,
   ]);
   const capacities = new Map(reports.map((report) => [report.meta.id, capacitiesOf(report)]));
   const placement = {
@@ -59,11 +66,7 @@ export async function readReplicas(
   } as const;
   if (hidden.kind === 'unknown' || hidden.names.length === 0 || reports.length === leader.members.length)
     return placement;
-  const created = await findCreated(
-    hidden.names,
-    reports.map(({ node }) => read(node)),
-    leader,
-  );
+  const created = findCreated(hidden.names, await readAgain());
   const names = [...new Set(hidden.names).difference(new Set(created.map(({ name }) => name)))];
   return { ...placement, groups: [...groups, ...created], hidden: { kind: 'known', names } };
 }
@@ -81,14 +84,9 @@ export async function compareCopies(nodes: readonly AdminNode[], sleep: Sleep): 
   };
 }
 
-/** From a second `reading` of the reporters, because a stream that was created after their first report only seems hidden. */
-async function findCreated(
-  names: readonly string[],
-  reading: readonly Promise<ServerReport>[],
-  leader: ServerReport,
-): Promise<readonly ReplicaGroup[]> {
-  const again = reportsIn(await Promise.allSettled(reading));
-  const groups = groupsOf(again.filter((report) => follows(report, leader)));
+/** From a second read of the reporters, because a stream that was created after their first report only seems hidden. */
+function findCreated(names: readonly string[], again: readonly ServerReport[]): readonly ReplicaGroup[] {
+  const groups = groupsOf(again);
   const hidden = new Set(names);
   return 'kind' in groups ? [] : groups.filter(({ name }) => hidden.has(name));
 }

@@ -20,6 +20,8 @@ export interface FakeNats {
   readonly arePending?: boolean;
   /** The ordinals of each stream's servers. All streams are in the account `APP`. */
   readonly streams?: Readonly<Record<string, readonly number[]>>;
+  /** The consumers of each stream that only the meta leader knows. With `refused`, it lists none. */
+  readonly hiddenConsumers?: readonly string[] | 'refused';
   readonly storage?: 'memory';
   /** Merged into the configuration of each stream. */
   readonly settings?: object;
@@ -134,12 +136,17 @@ function monitorPort(nats: FakeNats, own: number): Responder {
   return (path) => [path === '/healthz' && lagging.includes(own) ? 503 : 200, bodies[path.replace(/\?.*/, '')] ?? {}];
 }
 
-async function serveClientPort({ users, streams = {} }: FakeNats) {
+async function serveClientPort({ users, streams = {}, hiddenConsumers = [] }: FakeNats) {
   const received: string[] = [];
   const names = Object.keys(streams).toSorted();
+  const consumers =
+    hiddenConsumers === 'refused'
+      ? { error: {} }
+      : { total: hiddenConsumers.length, offset: 0, consumers: hiddenConsumers };
   const responses: Readonly<Record<string, object>> = {
     '$SYS.REQ.USER.INFO': { data: { account: 'APP' } },
     '$JS.API.STREAM.NAMES': { total: names.length, offset: 0, streams: names },
+    ...Object.fromEntries(names.map((name) => [`$JS.API.CONSUMER.NAMES.${name}`, consumers])),
   };
   const respond = (socket: Socket, line: string): void => {
     received.push(line);

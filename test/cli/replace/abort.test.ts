@@ -8,8 +8,7 @@ const abort = async (world: World) => world.replace('db-1', { abort: true });
 const policyIn = (world: World) => world.object('persistentvolumes', 'pv-db-1').spec['persistentVolumeReclaimPolicy'];
 
 /** Killed once the pod is terminating, which takes an override of the deletion guard. */
-async function killedAfterStop(): Promise<World> {
-  const first = World.of();
+async function killedAfterStop(first = World.of()): Promise<World> {
   let remains: World | undefined;
   first.onWrite = () => {
     if (first.object('pods', 'db-1').metadata.deletionTimestamp === undefined) return;
@@ -36,13 +35,16 @@ describe('--abort', () => {
   });
 
   test.each([
-    ['etcd remove', 'cannot rejoin', ['held Lease']],
-    ['patch persistentvolumeclaims', 'cannot rejoin', ['held Lease']],
-    ['etcd promote', 'no longer has its old volume', ['held Lease']],
-  ])('after %s says what remains, and the same command finishes', async (write, remainder, leftovers) => {
+    ['etcd remove', 'cannot rejoin'],
+    ['patch persistentvolumeclaims', 'cannot rejoin'],
+    ['etcd promote', 'no longer has its old volume'],
+  ])('after %s says what remains, and the same command finishes', async (write, remainder) => {
     const world = await World.of({ start: 'fixed' }).killedAfter(write, 'db-1');
+    const { now } = world.state;
     const { verdict, out } = await abort(world);
-    expect([verdict, policyIn(world), leftoversIn(world)]).toEqual(['findings', 'Retain', leftovers]);
+    expect([verdict, policyIn(world), leftoversIn(world)]).toEqual(['findings', 'Retain', ['Lease']]);
+    // A request of the aborted run can be sent for 10 s, and take effect for 15 s more.
+    expect(world.state.now - now).toBe(25_000);
     expect(out).toMatch(new RegExp(`${remainder}[^]*kubectl raft replace sts/db -n demo --pod=db-1`));
     await world.replace('db-1');
     expect(faultsAfterSuccess(world, 'db-1')).toEqual([]);
@@ -57,6 +59,20 @@ describe('--abort', () => {
     drop(world.state, 'statefulsets', 'db');
     expect((await abort(world)).verdict).toBe('healthy');
     expect(world.object('pods', 'db-1').metadata.finalizers).toEqual(['example.com/other']);
+  });
+
+  test.each([
+    ['etcdctl member remove $ID', 'the stop of the pod', 'findings'],
+    ['sleep 5', 'the removal of the member', 'healthy'],
+  ])('with the preStop hook `%s`, undoes everything until %s', async (script, point, verdict) => {
+    const world = World.of();
+    const [container] = world.object('pods', 'db-1').spec['containers'] as object[];
+    const lifecycle = { preStop: { exec: { command: ['sh', '-c', script] } } };
+    world.object('pods', 'db-1').spec['containers'] = [{ ...container, lifecycle }];
+    expect((await world.replace('db-1', { dryRun: true })).out).toContain(`The point of no return is ${point}.`);
+    expect((await abort(await world.fork().killedAfter('patch pods', 'db-1'))).verdict).toBe('healthy');
+    const stopped = await abort(await killedAfterStop(world));
+    expect([stopped.verdict, stopped.out.includes('preStop hook')]).toEqual([verdict, verdict === 'findings']);
   });
 
   test('changes nothing if no replacement is unfinished', async () => {

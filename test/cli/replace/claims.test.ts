@@ -42,7 +42,7 @@ describe('the others have the data', () => {
   ])('beside a sole voter, only the user can state that for %s', async (_, store, request) => {
     expect(await plan(store, request)).toMatch(/^unknown .*db-0 omits db-1.*only copies.* --others-have-data`/);
     const stated = await plan(store, { ...request, ...vouched });
-    expect(stated).toMatch(/^healthy .*if what you state is true.*Not verified: you state that the cluster has/);
+    expect(stated).toMatch(/^healthy .*if what you state is true.*Not verified: you state .* the cluster has/);
     expect(stated).not.toContain('all committed data');
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 
 import type { ReplaceReport } from '../../../src/cli/commands/replace.ts';
+import { recordLifetime } from '../../../src/cli/replace/record.ts';
 import { previewIn } from './fake-etcd.ts';
 import { markDeleted } from './world/api-server.ts';
 import { faultsAfterSuccess, harmIn, leftoversIn } from './world/outcome.ts';
@@ -56,16 +57,21 @@ describe('a volume that cannot be kept', () => {
     ['may not get PersistentVolume pv-db-1', {}, ({ api }) => api.forbidden.add('get persistentvolumes')],
     ['may not patch PersistentVolume pv-db-1', {}, ({ api }) => api.forbidden.add('patch persistentvolumes')],
     ['is being deleted', {}, (world) => markDeleted(world.state, world.object('persistentvolumes', 'pv-db-1'))],
-  ])('needs --accept-data-loss besides --yes: %s', async (cause, setup, arrange) => {
+  ])('needs --no-backup besides --yes: %s', async (cause, setup, arrange) => {
     const world = World.of(setup);
     arrange(world);
     const refused = await world.replace('db-1', yes);
     expect([refused.verdict, world.writes]).toEqual(['findings', []]);
-    expect(refused.err).toMatch(new RegExp(`${cause}.*pass --accept-data-loss`));
-    const accepted = await world.replace('db-1', { ...yes, acceptDataLoss: true });
-    expect(accepted).toMatchObject({ verdict: 'healthy', out: expect.stringMatching(`May be lost: .*${cause}`) });
-    expect(accepted.out).not.toContain('The old data is on');
-    expect([world.state.violations, world.etcd.liveVoters.length]).toEqual([[], 3]);
+    expect(refused.err).toMatch(new RegExp(`${cause}.*pass --no-backup`));
+    expect(refused.text).not.toContain('--accept-data-loss');
+    for (const flag of [{ backup: false }, { acceptDataLoss: true }] as const) {
+      const other = World.of(setup);
+      arrange(other);
+      const accepted = await other.replace('db-1', { ...yes, ...flag });
+      expect(accepted).toMatchObject({ verdict: 'healthy', out: expect.stringMatching(`No backup: .*${cause}`) });
+      expect(accepted.out).not.toContain('The old data is on');
+      expect([other.state.violations, other.etcd.liveVoters.length]).toEqual([[], 3]);
+    }
   });
 
   test('is not accepted by the flag if the plan did not list it', async () => {
@@ -176,7 +182,13 @@ test('JSON has the plan, the steps and the commands for the old volume, and prog
     verdict: 'healthy',
     message: 'Done. Replaced, live and caught up: db-0.',
     plan: [
-      { pod: 'db-0', notes: expect.arrayContaining([expect.stringContaining('pv-db-0')]), losses: [], isForced: false },
+      {
+        pod: 'db-0',
+        notes: expect.arrayContaining([expect.stringContaining('pv-db-0')]),
+        losses: [],
+        isForced: false,
+        missingFlags: [],
+      },
     ],
     steps: kinds.map((kind) => ({ kind, pod: 'db-0' })),
     replaced: ['db-0'],
@@ -235,4 +247,17 @@ test("a corrupt member's alarm is cleared after its removal, also by a later run
   const world = await first.killedAfter('etcd remove', 'db-1');
   await world.replace('db-1');
   expect([world.state.cluster.alarms, faultsAfterSuccess(world, 'db-1')]).toEqual([[], []]);
+});
+
+test.each([
+  ['the same command continues', 'db-1,db-2', ['db-1', 'db-2']],
+  ['a command with more pods is a new case', 'db-1', ['db-1', 'db-1', 'db-2']],
+])('hours after a run was interrupted, %s', async (_, first, replaced) => {
+  const world = World.of();
+  world.onPause = () => void (world.state.newVolumes.length > 0 && world.interrupt());
+  await world.replace(first);
+  world.onPause = () => {};
+  world.pass(2 * recordLifetime);
+  expect((await world.replace('db-1,db-2')).verdict).toBe('healthy');
+  expect(world.state.newVolumes).toEqual(replaced);
 });

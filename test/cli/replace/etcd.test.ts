@@ -43,11 +43,11 @@ describe('the preview for etcd', () => {
     expect(notes.join(' ')).toMatch(/data-db-1 gets the storage class fast\..* PVC audit-db-1 is kept/);
   });
 
-  test('a user who may not read volumes and nodes gets a warning, and a command that accepts the loss', async () => {
+  test('a user who may not read volumes and nodes gets a warning, and a command without a backup', async () => {
     const { verdict, notes, commands } = await preview('db-1', { forbidden: ['get persistentvolumes', 'get nodes'] });
     expect(verdict).toBe('healthy');
     expect(notes.join(' ')).toContain('pv-1, so it cannot be kept as a backup');
-    expect(commands).toEqual([expect.stringContaining(' --accept-data-loss ')]);
+    expect(commands).toEqual([expect.stringContaining(' --no-backup ')]);
   });
 
   test('the screen has the verdict, the reasons and a command that prompts', async () => {

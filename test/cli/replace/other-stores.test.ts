@@ -2,7 +2,6 @@ import { describe, expect, jest, test } from '@jest/globals';
 
 import type { StatusFlags } from '../../../src/cli/commands/status.ts';
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
-import type { Forward } from '../../../src/cli/kube/port-forward.ts';
 import { procedures } from '../../../src/cli/replace/plan/procedures.ts';
 import type { Replacement } from '../../../src/cli/replace/plan/preview.ts';
 import type { PodToReplace } from '../../../src/cli/replace/read/subject.ts';
@@ -11,7 +10,7 @@ import { fakeCluster } from '../fakes/fake-cluster.ts';
 import type { Responder } from '../fakes/fake-cluster.ts';
 import { fakeNats } from '../fakes/fake-nats.ts';
 import type { FakeNats } from '../fakes/fake-nats.ts';
-import { chartConfig, chartPod } from '../fakes/nats-chart.ts';
+import { chartPod } from '../fakes/nats-chart.ts';
 import { previewIn } from './fake-etcd.ts';
 import { store as put } from './world/api-server.ts';
 import { leftoversIn } from './world/outcome.ts';
@@ -77,22 +76,6 @@ describe('NATS', () => {
   });
 });
 
-test('a live NATS pod needs no --accept-data-loss, although it cannot list its streams once it is stopped', async () => {
-  const streams = { SAFE: [0, 1, 2] };
-  const [all, two] = await Promise.all([fakeNats({ streams }), fakeNats({ streams, running: 2 })]);
-  const { containers, volumes } = chartPod({});
-  const otherStore = {
-    containers: JSON.parse(JSON.stringify(containers).replaceAll('"nats-js"', '"data"')) as object[],
-    volumes: volumes.filter(({ name }) => name !== 'nats-js'),
-  };
-  const world = World.of({ otherStore });
-  Object.assign(put(world.state, 'configmaps', 'nats-config', { spec: {} }), { data: chartConfig({}) });
-  const forward: Forward = async (to) => ('db-2' in world.state.cluster.running ? all : two).session.forward(to);
-  const { verdict, text } = await world.replace('db-2', { yes: true }, { forward });
-  expect({ verdict, text }).toEqual({ verdict: 'healthy', text: expect.not.stringContaining('May be lost') });
-  expect(world.state.newVolumes).toEqual(['db-2']);
-});
-
 test('a Vault pod that comes back sealed ends the command with how to unseal it', async () => {
   const containers = [{ name: 'vault', image: 'hashicorp/vault', args: ['server'] }];
   const servers = [
@@ -132,6 +115,7 @@ function subjectWith(args: readonly string[], seeds: readonly string[] = [], scr
   return {
     workload,
     pod: { name: 'db-0', namespace: 'demo' },
+    assumed: [],
     request: { store: ['sts/db'], pods: ['db-0'], scriptJoins },
     inspection: { discovered: { group: [workload] } },
   } as unknown as PodToReplace;

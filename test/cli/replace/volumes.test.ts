@@ -1,4 +1,4 @@
-import { describe, expect, test } from '@jest/globals';
+import { describe, expect, jest, test } from '@jest/globals';
 
 import type { ReplaceReport } from '../../../src/cli/commands/replace.ts';
 import { isSameStorage } from '../../../src/cli/replace/read/same-storage.ts';
@@ -41,6 +41,21 @@ const without = (permission: string) => () => {
   return world;
 };
 
+const exceeding = (resource: string, used: number, limit: number) =>
+  denying(
+    'create persistentvolumeclaims',
+    `exceeded quota: q, requested: ${resource}=1, used: ${resource}=${used}, limited: ${resource}=${limit}`,
+  );
+
+function withQuota(world: World, resource: string, used: string, limit: string): World {
+  store(world.state, 'resourcequotas', 'q', {
+    spec: {},
+    status: { hard: { [resource]: limit }, used: { [resource]: used } },
+  });
+  return world;
+}
+
+const fastPvcs = 'fast.storageclass.storage.k8s.io/persistentvolumeclaims';
 const dynamic = { provisioner: 'csi.example.com' };
 const byPattern = (pathPattern: string) => () => withClass({ ...dynamic, parameters: { pathPattern } });
 
@@ -56,6 +71,10 @@ test.each<readonly [string, () => World]>([
   ['No disk is spare', () => withDisk({ volumeMode: 'Block' })],
   ['names its directories after the PVC', byPattern('{{ .PVC.Namespace }}/{{ .PVC.Name }}')],
   ['PVCs are kept here', denying('delete persistentvolumeclaims', 'PVCs are kept here')],
+  ['exceeded quota', exceeding(fastPvcs, 0, 0)],
+  ['exceeded quota', exceeding('persistentvolumeclaims', 3, 2)],
+  ['exceeded quota', denying('create persistentvolumeclaims', 'exceeded quota in other words')],
+  ['q has no room', () => withQuota(withClass(dynamic, sized('2Gi')), 'requests.storage', '3Gi', '3Gi')],
   ['no finalizers', denying('patch pods', 'no finalizers')],
   ['minimum storage', denying('create persistentvolumeclaims', 'minimum storage')],
 ])('nothing is changed: %s (%#)', async (cause, given) => {
@@ -72,7 +91,9 @@ test.each<readonly [string, () => World]>([
   ['PersistentVolume spare is spare', withDisk],
   ['Not checked: whether PVC data-db-1 gets a new volume. Missing permission: list', without('list storageclasses')],
   ['Not checked: whether the new PVC is admitted', without('create persistentvolumeclaims')],
-  ['Not checked: the storage quota', denying('create persistentvolumeclaims', 'exceeded quota: storage')],
+  ['Not checked: whether every quota has room', without('list resourcequotas')],
+  ['Steps: ', exceeding('persistentvolumeclaims', 3, 3)],
+  ['Steps: ', () => withQuota(withClass(dynamic, sized('2Gi')), 'requests.storage', '3Gi', '4Gi')],
   ['Pod db-1 is healthy now', () => World.of()],
   ['The point of no return is the removal of the member.', () => World.of()],
 ])('the pod is replaced, and the plan says: %s (%#)', async (note, given) => {
@@ -83,21 +104,42 @@ test.each<readonly [string, () => World]>([
 
 test('--volume-fits accepts a smaller volume', async () => {
   const world = withClass(dynamic, {}, sized('20Gi'));
-  expect((await world.replace('db-1', { yes: true, volumeFits: true })).out).toContain('You have confirmed that PVC');
+  expect((await world.replace('db-1', { yes: true, volumeFits: true })).out).toContain('shrinks from 20Gi to 1Gi');
   expect(faultsAfterSuccess(world, 'db-1')).toEqual([]);
 });
 
-test('the only disk is not retained if the user accepts its loss', async () => {
-  const world = withClass(localDisks);
-  const { verdict, out } = await world.replace('db-1', { yes: true, acceptDataLoss: true });
-  expect([verdict, world.state.objects['persistentvolumes']?.['pv-db-1']]).toEqual(['healthy', undefined]);
-  expect(out).not.toContain('The old data is on');
+test('a quota must have room for all pods of the command', async () => {
+  const world = withQuota(withClass(dynamic, { storageClassName: 'fast' }), fastPvcs, '0', '1');
+  store(world.state, 'storageclasses', 'fast', { spec: {}, ...dynamic });
+  expect((await world.replace('db-1,db-2')).err).toContain('no room for the new PVC data-db-2');
+  expect((await world.replace('db-1')).verdict).toBe('healthy');
 });
+
+test('the trial PVC has the labels that the StatefulSet controller adds', async () => {
+  const world = World.of();
+  const { spec } = world.object('statefulsets', 'db');
+  spec['selector'] = { matchLabels: { app: 'db' } };
+  spec['volumeClaimTemplates'] = [{ metadata: { name: 'data', labels: { app: 'other', team: 'a' } }, spec: {} }];
+  const dryRun = jest.spyOn(world.api, 'dryRun');
+  await world.replace('db-1', { dryRun: true });
+  const creation = dryRun.mock.calls.flat().find(({ verb }) => verb === 'create');
+  expect(creation?.body).toMatchObject({ metadata: { labels: { app: 'db', team: 'a' } } });
+});
+
+test.each([{ backup: false }, { acceptDataLoss: true }] as const)(
+  'the only disk is used again with %j',
+  async (flag) => {
+    const world = withClass(localDisks);
+    const { verdict, out } = await world.replace('db-1', { yes: true, ...flag });
+    expect([verdict, world.state.objects['persistentvolumes']?.['pv-db-1']]).toEqual(['healthy', undefined]);
+    expect(out).not.toContain('The old data is on');
+  },
+);
 
 describe('no deletion is offered for an old volume', () => {
   test.each<readonly [string, string, (old: Stored, next: Stored) => unknown]>([
     ['holds the live data', 'findings', (old, next) => (next.spec['hostPath'] = old.spec['hostPath'])],
-    ['was deleted, so there is no backup', 'healthy', (old) => (old.metadata.uid = 'recreated')],
+    ['being reclaimed, so there is no backup', 'healthy', (old) => (old.metadata.uid = 'recreated')],
     ['is not a backup', 'healthy', (old) => (old.spec['claimRef'] = { name: 'other', uid: 'other' })],
     ['not verified to have other storage', 'healthy', (old) => (old.spec['hostPath'] = undefined)],
   ])('%s', async (state, verdict, change) => {

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 
 import type { Workload } from '../../../src/cli/discover/workloads.ts';
 import type { Pod } from '../../../src/cli/kube/snapshot.ts';
-import { hookWarnings } from '../../../src/cli/restart/hooks.ts';
+import { hookWarnings } from '../../../src/cli/operation/hooks.ts';
 
 const group = [{ set: { uid: 'set' }, container: { name: 'db' } }] as unknown as Workload[];
 const server = { name: 'db', image: 'db' };

@@ -232,7 +232,11 @@ async function connected<T>(nats: FakeNats, use: Parameters<typeof withNodes<T>>
 }
 
 test('the connection of the plugin cannot carry a removal or an evacuation', async () => {
-  expect(profiles.Nats.messaging?.readOnlySubjects.toSorted()).toEqual(['$JS.API.STREAM.NAMES', '$SYS.REQ.USER.INFO']);
+  expect(profiles.Nats.messaging?.readOnlySubjects.toSorted()).toEqual([
+    '$JS.API.CONSUMER.NAMES.*',
+    '$JS.API.STREAM.NAMES',
+    '$SYS.REQ.USER.INFO',
+  ]);
   const { result, received } = await connected({}, async ([node]) => {
     const admin = Object.assign({}, node, { session: { username: 'system', password: 'canary' } }) as never;
     return [

@@ -24,7 +24,7 @@ export const damagedPod: Scenario = {
     await installDisruptionGuard(scene);
     const { store, raft } = await scene.healthy(3, { ...bothGuards, ...deletionGuarded });
     raft.changedByOthers();
-    const [admin, guard] = [await startAdministrator(scene), new Guard(scene)];
+    const [admin, guard] = [await startAdministrator(scene, 'cluster'), new Guard(scene)];
     await guard.holds('arc-1');
     await new DeletionGuard(scene).enforced('arc-1');
     const writes = new AcknowledgedWrites(scene, store);

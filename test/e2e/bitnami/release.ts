@@ -1,4 +1,3 @@
-import { expect } from '@jest/globals';
 import { randomBytes } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -100,12 +99,6 @@ export class BitnamiRelease {
       for (const [verb, body] of Object.entries(changes))
         await waitUntil(`member ${verb}`, waitOptions, async () => peer.call(`/v3/cluster/member/${verb}`, body));
     });
-  }
-
-  /** Expects that this PersistentVolume outlives its PVC. */
-  async expectKept(volume: string): Promise<void> {
-    const kept = await this.#scene.suite.bed.kube.get({ apiVersion: 'v1', kind: 'PersistentVolume', name: volume });
-    expect(kept).toMatchObject({ spec: { persistentVolumeReclaimPolicy: 'Retain' } });
   }
 
   /** Brings every pod to the template of an upgrade, without the removals that its hooks would make on the way. */

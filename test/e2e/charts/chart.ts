@@ -29,6 +29,11 @@ export interface Chart {
     readonly write: (journey: Journey, key: string) => Promise<void>;
     readonly read: (journey: Journey) => Promise<readonly string[]>;
   };
+  /** For the journey in a cluster without the CRD. `replace` gets the whole command for the second voter. */
+  readonly withoutOperator?: {
+    readonly credentials?: () => Promise<string>;
+    readonly replace: (journey: Journey, command: string) => Promise<void>;
+  };
   /** Replaces a step. It may call the journey's method of that name. */
   readonly steps?: Partial<Record<StepName, (journey: Journey) => Promise<void>>>;
 }

@@ -54,6 +54,8 @@ export function bitnamiEtcd(namespace: string): Chart {
         return kvs.map(({ key }) => atob(key));
       },
     },
+    // These scripts add no member. ../replace/bitnami.ts has the real run.
+    withoutOperator: { replace: async (journey, command) => void (await journey.succeed(`${command} --dry-run`)) },
     steps: { scaleDown: upgradeToThreeReplicas },
   };
 }

@@ -27,7 +27,7 @@ export function commandsIn(output: string): readonly string[] {
   return output.match(/(?<=^ +)(?:echo .* \| )?kubectl .*/gm) ?? [];
 }
 
-/** An administrator of one release. Except for the operations themselves, each command comes from our own output. */
+/** The owner of one namespace, with a cluster administrator for `check` and drains. Except for the operations themselves, each command comes from our own output. */
 export class Journey {
   readonly user: User;
   readonly chart: Chart;
@@ -45,12 +45,15 @@ export class Journey {
     this.#sets = chart.manifests.filter((each): each is StatefulSet => each.kind === 'StatefulSet');
   }
 
-  static async take(user: User, chart: Chart): Promise<void> {
+  static async take(user: User, chart: Chart, steps = async (journey: Journey) => journey.#takeSteps()): Promise<void> {
     user.allowChanges();
     user.site.bed.agent.ungraceful(user.namespace, false);
     const journey = new Journey(user, chart);
     try {
-      await journey.#takeSteps();
+      await user.apply(chart.manifests);
+      await chart.start?.(journey);
+      for (const { metadata, spec } of journey.#sets) await user.ready(metadata.name, spec.replicas);
+      await steps(journey);
     } catch (error) {
       const { stdout } = await journey.run(`kubectl get pods,pdb; kubectl raft status ${chart.name} -o wide`);
       throw new Error(`The journey stopped in this state:\n${stdout}`, { cause: error });
@@ -71,7 +74,7 @@ export class Journey {
   }
 
   async run(line: string, env: Variables = {}): Promise<KubectlResult> {
-    return this.user.run(line, { ...this.user.asAdmin, ...env });
+    return this.user.run(line, { ...this.user.asOwner, ...env });
   }
 
   /** Expects exit status 0, and returns the standard output. */
@@ -82,7 +85,7 @@ export class Journey {
   }
 
   async until(line: string, expected: string | RegExp): Promise<string> {
-    return (await this.user.until(line, expected, this.user.asAdmin)).stdout;
+    return (await this.user.until(line, expected, this.user.asOwner)).stdout;
   }
 
   /** Repeats `line` until it prints a command that matches `pattern`, and returns that command. */
@@ -117,11 +120,11 @@ export class Journey {
   /** Follows the fixes of `check` until `isDone` accepts its result. By default, every line must be `ok`. */
   async check(isDone = ({ code, stdout }: KubectlResult) => code === 0 && !/^off /m.test(stdout)): Promise<void> {
     await waitUntil('check to pass', waitOptions, async () => {
-      const result = await this.run('kubectl raft check');
+      const result = await this.run('kubectl raft check', this.user.asAdmin);
       if (isDone(result)) return true;
       const fixes = commandsIn(result.stdout).filter((each) => /^kubectl (apply -k|label) /.test(each));
       // This can fail while another journey installs the same policies.
-      for (const fix of new Set(fixes)) await this.run(`cd ${root} && ${fix}`);
+      for (const fix of new Set(fixes)) await this.run(`cd ${root} && ${fix}`, this.user.asAdmin);
       if (this.#remainingBudget !== undefined && result.stdout.includes('To use the guard, remove that budget')) {
         // As `helm upgrade` does with the value that the message names.
         await this.succeed(`kubectl delete pdb ${this.#remainingBudget}`);
@@ -137,7 +140,7 @@ export class Journey {
     const label = `drain=${this.user.namespace}`;
     await this.succeed(`kubectl label pods ${pods.join(' ')} ${label}`);
     const drain = `kubectl drain node-1 --pod-selector=${label} --delete-emptydir-data && kubectl uncordon node-1`;
-    await this.replacing(pods, async () => void (await this.succeed(drain)), fewest);
+    await this.replacing(pods, async () => void (await this.succeed(drain, this.user.asAdmin)), fewest);
   }
 
   async rollout(): Promise<void> {
@@ -176,7 +179,7 @@ export class Journey {
     const before = this.pods.ready;
     expect([...before.keys()]).toEqual(expect.arrayContaining([...pods]));
     const seen = await this.pods.fewestDuring(voters, async () =>
-      this.#attending(async () => {
+      this.attending(async () => {
         await operation();
         await waitUntil(`new pods for ${pods.join(', ')}`, { ...waitOptions, timeout: 300_000 }, () =>
           pods.every((pod) => ![undefined, before.get(pod)].includes(this.pods.ready.get(pod))),
@@ -210,10 +213,7 @@ export class Journey {
   }
 
   async #takeSteps(): Promise<void> {
-    const { manifests, start, steps, data } = this.chart;
-    await this.user.apply(manifests);
-    await start?.(this);
-    for (const { metadata, spec } of this.#sets) await this.user.ready(metadata.name, spec.replicas);
+    const { steps, data } = this.chart;
     const written: string[] = [];
     for (const step of stepNames) {
       if (data && operations.has(step)) {
@@ -228,7 +228,7 @@ export class Journey {
     expectSafe(new Set(read)).toEqual(new Set(written));
   }
 
-  async #attending(operation: () => Promise<void>): Promise<void> {
+  async attending(operation: () => Promise<void>): Promise<void> {
     const { attend } = this.chart;
     const done = new AbortController();
     const attending = (async () => {

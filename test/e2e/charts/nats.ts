@@ -7,6 +7,7 @@ import { blocksOf } from '../../documents/pages.ts';
 import { buildNatsCli } from '../../testbed/build/nats.ts';
 import { natsChart } from '../../testbed/nats-chart.ts';
 import { NATS_PORTS } from '../../testbed/nats-cluster.ts';
+import { waitUntil } from '../../testbed/wait-until.ts';
 import { selectedVersion } from '../harness/run/store-versions.ts';
 import type { Chart } from './chart.ts';
 import type { Journey } from './journey.ts';
@@ -22,6 +23,7 @@ export function nats(namespace: string): Chart {
     budget: 'nats',
     scaleDown: { statefulSet: 'nats', replicas: 3, voters: 3 },
     data: { write, read },
+    withoutOperator: { replace: replaceStopped },
     steps: { rollout: addSystemUser, restart, scaleDown },
   };
 }
@@ -42,6 +44,32 @@ async function read(journey: Journey): Promise<readonly string[]> {
       return atob(data);
     }),
   );
+}
+
+/** A stopped pod cannot list its consumers, so only the meta leader shows whether one exists only there. */
+async function replaceStopped(journey: Journey, command: string): Promise<void> {
+  const { site, namespace } = journey.user;
+  await withCli(
+    journey,
+    `nats stream add WIDE --subjects=wide --replicas=${replicas} --defaults && nats consumer add WIDE shared --pull --defaults`,
+  );
+  const add =
+    'nats consumer add WIDE single --pull --replicas=1 --defaults > /dev/null && nats consumer info WIDE single --json';
+  await waitUntil('a consumer on nats-1', { timeout: 120_000, interval: 100 }, async () => {
+    if ((await withCli(journey, add)).includes('"leader": "nats-1"')) return true;
+    await withCli(journey, 'nats consumer rm WIDE single --force');
+    return false;
+  });
+  await site.bed.agent.killAndStayDown(`${namespace}/nats-1`);
+  await journey.until(
+    `${command} --dry-run`,
+    /Needs --accept-data-loss: No running pod has a copy of consumer single of \$G.WIDE\./,
+  );
+  // The server that would confirm the deletion is down.
+  await withCli(journey, `nats request '$JS.API.CONSUMER.DELETE.WIDE.single' '' --timeout=1s || true`);
+  await journey.until(`${command} --dry-run`, /^Dry run: nothing was changed\.$/m);
+  await journey.succeed(`${command} --no-wait`);
+  site.bed.agent.release(`${namespace}/nats-1`);
 }
 
 /** The rollout is the `helm upgrade` to which `init` refers. The chart has no user who may remove a server. */

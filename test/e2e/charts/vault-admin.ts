@@ -25,15 +25,16 @@ export class VaultAdmin {
     [this.#token, this.#key] = [keys.root_token, keys.unseal_keys_hex[0]];
     this.#user.keepSecret(this.#token, this.#key);
     await this.unseal('vault-0');
-    for (let ordinal = 1; ordinal < replicas; ordinal++) {
-      const pod = `vault-${ordinal}`;
-      const [join, unseal] = await this.#printed(new RegExp(` ${pod} .* join `), new RegExp(` ${pod} .* unseal$`));
-      // A join fails until the first pod is active.
-      await waitUntil(`${pod} to join`, waitOptions, async () => this.succeed(String(join)));
-      await this.succeed(`${unseal} ${this.#key}`);
-    }
+    for (let ordinal = 1; ordinal < replicas; ordinal++) await this.join(`vault-${ordinal}`);
     await this.#user.ready('vault', replicas);
     await waitUntil(`${replicas} voters`, waitOptions, async () => (await this.node.voters()).length === replicas);
+  }
+
+  async join(pod: string): Promise<void> {
+    const [join, unseal] = await this.#printed(new RegExp(` ${pod} .* join `), new RegExp(` ${pod} .* unseal$`));
+    // A join fails until the first pod is active.
+    await waitUntil(`${pod} to join`, waitOptions, async () => this.succeed(String(join)));
+    await this.succeed(`${unseal} ${this.#key}`);
   }
 
   async unseal(pod: string): Promise<void> {
@@ -44,14 +45,14 @@ export class VaultAdmin {
   /** Runs `init`, which lacks a token, and then the commands that it prints. */
   async createToken(init: string): Promise<void> {
     await this.#user.site.operator();
-    const { stderr, code } = await this.#user.run(init, this.#user.asAdmin);
+    const { stderr, code } = await this.#user.run(init, this.#user.asOwner);
     expect(code).toBe(2);
     expect(await this.succeed(stderr.slice(stderr.indexOf('\n# ')))).toContain('raftcluster.dev/vault created');
   }
 
   /** Runs a line with the root token in `VAULT_TOKEN`, and returns its standard output. */
   async succeed(line: string): Promise<string> {
-    const result = await this.#user.run(line, { ...this.#user.asAdmin, VAULT_TOKEN: this.#token });
+    const result = await this.#user.run(line, { ...this.#user.asOwner, VAULT_TOKEN: this.#token });
     if (result.code !== 0) throw new Error(`Exit status ${result.code}:\n${result.stdout}${result.stderr}`);
     return result.stdout;
   }

@@ -37,6 +37,16 @@ export function vaultChart(): Chart {
       expect(await journey.succeed('kubectl get raft vault -o jsonpath={.spec.scaleDownGuard}')).toBe('Enforce');
       return '--token-secret=vault-operator';
     },
+    withoutOperator: {
+      credentials: async () => {
+        await admin.succeed('kubectl create secret generic vault-token --from-literal=token="$VAULT_TOKEN"');
+        return '--token-secret=vault-token';
+      },
+      replace: async (journey, command) => {
+        await journey.succeed(`${command} --no-wait`);
+        await admin.join('vault-1');
+      },
+    },
     attend: async ({ pods }) => {
       for (const pod of voters.filter((each) => !pods.ready.has(each))) {
         const { sealed } = await admin.nodeOf(pod).call<{ sealed: boolean }>('GET', 'sys/seal-status');

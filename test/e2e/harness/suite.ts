@@ -107,6 +107,7 @@ export class Suite {
   }
 
   async #installCrds(): Promise<void> {
+    await this.kubectl(['apply', '--server-side', '-f', `${root}/config/rbac/user-roles.yaml`]);
     await this.kubectl(['apply', '--server-side', '-k', `${root}/crds`]);
     await raftClustersServed(this.bed);
     this.histories.start();

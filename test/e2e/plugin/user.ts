@@ -7,6 +7,7 @@ import type { KubectlResult } from '../../testbed/kubectl.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { leaksIn } from '../harness/invariants/leaks.ts';
 import { expectSafe } from '../harness/invariants/unsafe.ts';
+import { ownerOf } from '../harness/users/owner.ts';
 import { shell } from './shell.ts';
 import type { Variables } from './shell.ts';
 import type { Site } from './site.ts';
@@ -34,15 +35,19 @@ export class User {
   readonly namespace: string;
   /** With the permissions in `rules`. */
   readonly env: Variables;
+  /** With the built-in role `admin` in the namespace. */
+  readonly asOwner: Variables;
+  /** With all rights in the cluster. */
   readonly asAdmin: Variables;
   readonly #secrets: string[] = [];
   #makesChanges = false;
 
-  private constructor(site: Site, namespace: string, config: string) {
+  private constructor(site: Site, namespace: string, config: string, owner: string) {
     const { run, controlPlane } = site.bed;
     this.site = site;
     this.namespace = namespace;
     this.env = { ...site.env, KUBECONFIG: config };
+    this.asOwner = { KUBECONFIG: owner };
     this.asAdmin = { KUBECONFIG: run.file(`${namespace}-admin`, kubeconfig(controlPlane.access, namespace)) };
   }
 
@@ -51,7 +56,8 @@ export class User {
     if (!(await bed.kube.find({ apiVersion: 'v1', kind: 'Namespace', name: namespace })))
       await bed.namespace(namespace);
     bed.agent.ungraceful(namespace);
-    return new User(site, namespace, await account(site, namespace, 'user', Object.values(rules)));
+    const reader = await account(site, namespace, 'user', Object.values(rules));
+    return new User(site, namespace, reader, await ownerOf(site, namespace));
   }
 
   /** The environment of another user, who lacks one rule. */
@@ -126,7 +132,7 @@ export class User {
   /** Runs `init | kubectl apply -f -` and waits for Ready. Returns the spec that `init` printed. */
   async initAndApply(args: string, name: string): Promise<unknown> {
     await this.site.operator();
-    const applied = await this.run(`kubectl raft init ${args} | kubectl apply -f -`, this.asAdmin);
+    const applied = await this.run(`kubectl raft init ${args} | kubectl apply -f -`, this.asOwner);
     expect(applied).toMatchObject({ code: 0, stdout: `raftcluster.raftcluster.dev/${name} created\n` });
     const wait = `kubectl wait raft/${name} --for=condition=Ready --timeout=10s || kubectl get raft -o wide`;
     await this.until(wait, 'condition met', this.asAdmin);

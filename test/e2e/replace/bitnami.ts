@@ -1,7 +1,6 @@
 /** Pods of Bitnami's etcd charts that cannot rejoin, from the first screen to a client's write. The user runs only what is printed. */
 import { expect } from '@jest/globals';
 
-import { kubeconfig } from '../../testbed/kubeconfig.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { BitnamiRelease } from '../bitnami/release.ts';
 import type { Installation } from '../bitnami/release.ts';
@@ -10,6 +9,8 @@ import { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
+import { ownerOf } from '../harness/users/owner.ts';
+import { Administrator } from '../harness/users/replace-member.ts';
 import { shell, userEnvironment } from '../plugin/shell.ts';
 import type { Variables } from '../plugin/shell.ts';
 import { pluginOf } from '../restart/admin.ts';
@@ -64,6 +65,12 @@ const cases: Readonly<Record<string, Case>> = {
     fail: async ({ store }) => store.leadBy('arc-0'),
     repair: async (user) => user.runsReplace('kubectl raft replace sts/arc --pod=arc-0'),
   },
+  'chart 10, given up after its hook has run': {
+    chart: 10,
+    isUpgraded: true,
+    fail: async ({ store }) => store.leadBy('arc-0'),
+    repair: async (user) => user.givesUpAndFinishes('kubectl raft replace sts/arc --pod=arc-1'),
+  },
   'chart 6, scaled to zero and back': {
     chart: 6,
     isUpgraded: true,
@@ -100,7 +107,13 @@ const cases: Readonly<Record<string, Case>> = {
 };
 
 export const bitnamiCases = Object.entries(cases).map(
-  ([name, each]) => ['etcd', `Bitnami, ${name}`, async (scene: Scene) => run(scene, name, each)] as const,
+  ([name, each]) =>
+    [
+      'etcd',
+      `Bitnami, ${name}`,
+      async (scene: Scene) => run(scene, name, each),
+      each.operator ? undefined : 'without the CRD',
+    ] as const,
 );
 
 async function run(scene: Scene, name: string, { operator, fail, repair, ...installation }: Case): Promise<void> {
@@ -142,7 +155,7 @@ function replacementOf(pod: string, cause = ''): RegExp {
 const status = 'kubectl raft status sts/arc';
 const waitOptions = { timeout: 90_000, interval: 4000 };
 
-/** An administrator who starts from the first screen. */
+/** The owner of the namespace, who starts from the first screen. */
 class User {
   /** What they ran, without repeats. */
   readonly commands: string[] = [];
@@ -156,8 +169,7 @@ class User {
 
   static async of(scene: Scene, release: BitnamiRelease): Promise<User> {
     const { bed } = scene.suite;
-    const config = kubeconfig(bed.controlPlane.access, scene.namespace);
-    const KUBECONFIG = bed.run.file(`user-of-${scene.namespace}.kubeconfig`, config);
+    const KUBECONFIG = await ownerOf(scene.suite, scene.namespace);
     return new User(release, { ...userEnvironment(bed, await pluginOf(scene)), KUBECONFIG });
   }
 
@@ -201,6 +213,20 @@ class User {
     await this.runsReplace(command);
   }
 
+  async givesUpAndFinishes(command: string): Promise<void> {
+    const admin = new Administrator(this.#release.store.pod(''), this.#env, false);
+    const { output } = await admin.confirm(command, (line, signal) => {
+      if (line.startsWith('Stopping pod')) signal('SIGINT');
+    });
+    expect(output).toContain('The point of no return is the stop of the pod.');
+    const [finish] = await this.#until(
+      `${command} --abort`,
+      'fails',
+      /cannot rejoin[^]*(kubectl raft replace [^`\n]*)/,
+    );
+    await this.runsReplace(finish);
+  }
+
   /** The groups of `pattern`, once the first screen has it. */
   async reads(pattern: RegExp): Promise<readonly string[]> {
     return this.#until(status, 'fails', pattern);
@@ -214,11 +240,10 @@ class User {
     expect(await this.#run(command)).toMatchObject({ code: 0 });
   }
 
-  /** Expects that the first run with a plan finishes, and keeps the old volume. */
+  /** Expects that the first run with a plan finishes. */
   async runsReplace(command: string | undefined): Promise<void> {
-    const result = await this.#untilPlanned(`${command} --yes --timeout=3m`);
+    const result = await this.#untilPlanned(`${command} --no-backup --yes --timeout=3m`);
     expect(result).toEqual({ code: 0, output: expect.stringContaining('Done.') });
-    await this.#release.expectKept(String(/old data is on PersistentVolume (\S+)\./.exec(result.output)?.[1]));
   }
 
   async seesHealth(): Promise<void> {

@@ -67,7 +67,7 @@ export async function withoutOperator(scene: Scene): Promise<void> {
   const command = await admin.advisedOn('kubectl raft status sts/arc', 'arc-1');
   const old = await volumes.pvcOf('arc-1');
   const longestPause = writes.measurePause(scene);
-  await volumes.expectKept(old, await admin.replace(command));
+  await volumes.expectNotKept(old, await admin.replace(command));
   show(scene.namespace, `Longest write pause: ${Math.round(await longestPause())} ms`);
   await admin.until('kubectl raft status sts/arc', 0, /Healthy/);
   await store.everyNodeLists(ids(3));
@@ -78,7 +78,7 @@ export async function withoutOperator(scene: Scene): Promise<void> {
 
 /** Of the three old volumes, the user gets one back and deletes the others. The last one was retained anyway. */
 export async function everyPodMoves(scene: Scene): Promise<void> {
-  const site = await Site.start(scene);
+  const site = await Site.start(scene, { rights: 'cluster' });
   const { admin, volumes } = site;
   await underWrites(site, async () => {
     await site.changeStorageClass();

@@ -6,7 +6,7 @@ import { Guard } from '../disruption/guarded.ts';
 import { expectSafe } from '../harness/invariants/unsafe.ts';
 import type { AcknowledgedWrites } from '../harness/traffic/acknowledged-writes.ts';
 import type { Scene } from '../harness/scene.ts';
-import { hasReleasedCommit, installReleasedPlugin, lastRelease } from '../installation/released-operator.ts';
+import { hasReleasedCommit, installReleasedPlugin } from '../installation/released-operator.ts';
 import { joinExisting, underWrites } from './etcd.ts';
 import { Site } from './site.ts';
 
@@ -36,7 +36,7 @@ interface Stage {
 
 /** After `interrupt`, the same command has to finish the replacement. */
 async function interrupted(scene: Scene, interrupt: (stage: Stage) => Promise<void>): Promise<string> {
-  const site = await Site.start(scene, { options: { etcd: { startup: 'fixedList' } } });
+  const site = await Site.start(scene, { options: { etcd: { startup: 'fixedList' } }, rights: 'cluster' });
   let output = '';
   await underWrites(site, async (writes) => {
     await joinExisting(site, pod);
@@ -64,6 +64,9 @@ export async function killedAfterEveryStep(scene: Scene): Promise<void> {
   expect(stepsIn(last)).toEqual([]);
 }
 
+/** Version 0.5.0. */
+const lastPlugin = '3bd7a6d7';
+
 /** A clone without the history has none. */
 export const lastReleaseCases = (
   hasReleasedCommit ? (['Stopping pod', 'Removed member', 'Added a learner', 'Deleted PVC'] as const) : []
@@ -78,14 +81,13 @@ export const lastReleaseCases = (
 
 /** The two plugins take each step once between them. */
 async function begunByLastRelease(scene: Scene, step: Step): Promise<void> {
-  const folder = await installReleasedPlugin(
-    scene.suite.bed.run.folder(`plugin-of-${scene.namespace}`),
-    lastRelease.commit,
-  );
+  const folder = await installReleasedPlugin(scene.suite.bed.run.folder(`plugin-of-${scene.namespace}`), lastPlugin);
   const released = `env PATH="${folder}:$PATH"`;
   let first = '';
   const last = await interrupted(scene, async (stage) => {
-    expect((await stage.site.admin.run(`${released} kubectl raft version`)).output).toContain(lastRelease.version);
+    expect((await stage.site.admin.run(`${released} kubectl raft replace --help`)).output).toMatch(
+      /^(?![^]*--no-backup)[^]*--abort/,
+    );
     first = await killAfter([step], { ...stage, command: `${released} ${stage.command}` });
     await stage.writes.more(20);
     await releaseLease(scene);
@@ -153,8 +155,9 @@ export async function givenUp(scene: Scene): Promise<void> {
     expect(await new Guard(scene).kubectl('get', `pv/${volumeName}`)).toContain('Delete');
 
     await killAfter(['Removed member'], stage);
-    await site.admin.until(`${command} --abort`, 1, /cannot rejoin with that data.*To finish it/s);
+    await site.admin.until(`${command} --abort`, 1, /cannot rejoin with that data.*finish it with/s);
     expect(await isHeld(scene).catch(() => false)).toBe(false);
+    expect(await new Guard(scene).kubectl('get', 'lease/raft-restart-arc')).not.toContain('kubectl-raft-');
   });
 }
 

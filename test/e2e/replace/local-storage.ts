@@ -38,14 +38,27 @@ export async function staticDisks(scene: Scene, count: number): Promise<() => vo
 
 /** As local-path with a `pathPattern`: a recreated PVC gets a new volume in the old directory. */
 export async function reusedDirectories(scene: Scene): Promise<void> {
+  await provision(scene, 'name', Infinity);
+}
+
+/** As LVM on dedicated nodes: a PVC stays Pending while this many volumes exist. */
+export async function limitedStorage(scene: Scene, maxVolumes: number): Promise<void> {
+  await provision(scene, 'uid', maxVolumes);
+}
+
+/** `directory` is the field of a PVC that names its directory. */
+async function provision(scene: Scene, directory: 'name' | 'uid', maxVolumes: number): Promise<void> {
   const { suite, namespace } = scene;
   await createClass(scene, namespace, provisioner);
   repeated(scene, async () => {
     const existing = await reclaim(scene);
     const claims = await suite.bed.kube.list<Pvc>({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace });
     const own = claims.filter(({ spec }) => spec.storageClassName === namespace);
-    for (const { name, uid } of own.map(({ metadata }) => metadata))
-      if (!existing.includes(`pvc-${uid}`)) await offer(scene, `pvc-${uid}`, name, { namespace, name, uid });
+    const pending = own.filter(({ metadata }) => !existing.includes(`pvc-${metadata.uid}`));
+    for (const { metadata } of pending.slice(0, maxVolumes - existing.length)) {
+      const { name, uid } = metadata;
+      await offer(scene, `pvc-${uid}`, String(metadata[directory]), { namespace, name, uid });
+    }
   });
 }
 

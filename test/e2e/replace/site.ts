@@ -10,6 +10,7 @@ import { deletionsIn } from '../harness/invariants/deletions.ts';
 import { everyGuard, expectEveryGuard, installDisruptionGuard } from '../harness/setup/every-guard.ts';
 import type { RaftCluster, SpecOptions } from '../harness/raft-cluster.ts';
 import { repeated } from '../harness/traffic/repeated.ts';
+import { ownerOf } from '../harness/users/owner.ts';
 import { Administrator, isShown, show } from '../harness/users/replace-member.ts';
 import { pasteSection } from '../harness/users/runbook.ts';
 import { ids } from '../harness/scene.ts';
@@ -27,7 +28,11 @@ interface Setup {
   readonly replicas?: number;
   readonly spec?: SpecOptions;
   readonly options?: StoreOptions;
+  readonly rights?: Rights;
 }
+
+/** Default: `namespace`. Only a case about PersistentVolumes needs more. */
+type Rights = 'namespace' | 'cluster';
 
 /** Starts writing. The result stops that, and returns the longest pause in milliseconds. */
 type MeasurePause = () => () => Promise<number>;
@@ -51,12 +56,12 @@ export class Site {
     this.#replicas = replicas;
   }
 
-  static async start(scene: Scene, { replicas = 3, spec, options }: Setup = {}): Promise<Site> {
+  static async start(scene: Scene, { replicas = 3, spec, options, rights }: Setup = {}): Promise<Site> {
     const volumes = new Volumes(scene);
     await installDisruptionGuard(scene);
     const healthy = await scene.healthy(replicas, { ...everyGuard, ...spec }, options);
     await expectEveryGuard(scene, healthy.raft, 'arc-0');
-    return new Site(scene, healthy, await startAdministrator(scene), volumes, replicas);
+    return new Site(scene, healthy, await startAdministrator(scene, rights), volumes, replicas);
   }
 
   measuresWith(measurePause: MeasurePause): void {
@@ -84,7 +89,7 @@ export class Site {
     return this.replacing([pod], async () => this.admin.replace(line));
   }
 
-  /** Expects that `run` gives the pods new PVCs, and that the output it returns names the old volumes as backups. */
+  /** Expects that `run` gives the pods new PVCs, and that the output it returns says what became of the old volumes. */
   async replacing(pods: readonly string[], run: () => Promise<string>): Promise<string> {
     const { scene, store, volumes } = this;
     const old = await Promise.all(pods.map(async (pod) => ({ pod, pvc: await volumes.pvcOf(pod) })));
@@ -100,7 +105,8 @@ export class Site {
     const longestPause = isShown ? this.#measurePause?.() : undefined;
     const output = await run();
     if (longestPause) show(scene.namespace, `Longest write pause: ${Math.round(await longestPause())} ms`);
-    for (const { pvc } of old) await volumes.expectKept(pvc, output);
+    for (const { pvc } of old)
+      await (this.admin.keepsBackups ? volumes.expectKept(pvc, output) : volumes.expectNotKept(pvc, output));
     await Promise.all(stops.map(async (stop) => stop()));
     return output;
   }
@@ -151,16 +157,17 @@ export class Site {
 }
 
 /** The removals of the scene are then the plugin's. */
-export async function startAdministrator(scene: Scene): Promise<Administrator> {
+export async function startAdministrator(scene: Scene, rights: Rights = 'namespace'): Promise<Administrator> {
   const { suite, namespace } = scene;
   const { run, controlPlane } = suite.bed;
   scene.skipTimings();
   scene.removesByHand(...ids(5));
-  const config = run.file(`admin-of-${namespace}.kubeconfig`, kubeconfig(controlPlane.access, namespace));
-  const admin = new Administrator(namespace, {
-    ...userEnvironment(suite.bed, await pluginOf(scene)),
-    KUBECONFIG: config,
-  });
+  const KUBECONFIG =
+    rights === 'cluster'
+      ? run.file(`admin-of-${namespace}.kubeconfig`, kubeconfig(controlPlane.access, namespace))
+      : await ownerOf(suite, namespace);
+  const env = { ...userEnvironment(suite.bed, await pluginOf(scene)), KUBECONFIG };
+  const admin = new Administrator(namespace, env, rights === 'cluster');
   scene.onCleanup(() => show(namespace, ['Commands:', ...admin.commands].join('\n    ')));
   return admin;
 }

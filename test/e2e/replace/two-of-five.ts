@@ -17,7 +17,7 @@ export async function twoOfFive(scene: Scene): Promise<void> {
   await underWrites(site, async () => {
     await site.loseNode('arc-1', 'Pending');
     await site.damage('arc-3');
-    const plan = await site.admin.until(`${await site.advisedFor('arc-3')} --dry-run`, 0, both);
+    const plan = await site.admin.until(`${await site.advisedFor('arc-3')} --dry-run`, 1, both);
     await site.replacing(broken, async () => site.admin.replace(String(both.exec(plan)?.[1])));
     await site.expectWhole('arc-3');
   });

@@ -60,6 +60,11 @@ export class Volumes {
     expect(output).toContain(`The old data is on PersistentVolume ${spec.volumeName}.`);
   }
 
+  async expectNotKept({ spec }: Pvc, output: string): Promise<void> {
+    await this.disappears(String(spec.volumeName));
+    expect(output).not.toContain('The old data is on');
+  }
+
   async becomesBound(name: string, volumeName: string): Promise<void> {
     await waitUntil(`PVC ${name} to be bound`, waitOptions, async () => {
       const pvc = await this.#scene.suite.bed.kube.get({ ...this.#pvcs, name });

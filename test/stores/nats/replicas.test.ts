@@ -3,6 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import type { ReplicaGroup } from '../../../src/membership/model/evidence.ts';
 import { HttpError } from '../../../src/ports/http.ts';
 import { readOnlySubjects } from '../../../src/stores/drivers.ts';
+import { subjects } from '../../../src/stores/nats/client.ts';
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
 import { readReplicas } from '../../../src/stores/nats/replicas.ts';
 import { httpResponse } from '../scripted-http.ts';
@@ -39,7 +40,7 @@ describe.each(versions)('recorded on %s', (version) => {
     });
     expect(replay.openConnections).toBe(0);
     const published = replay.events.filter((event) => event.startsWith('$')).map((event) => event.split(' ')[0]);
-    expect(new Set(published)).toEqual(new Set(readOnlySubjects));
+    expect(new Set(published)).toEqual(new Set(readOnlySubjects.filter((each) => each !== subjects.consumerNames)));
   });
 
   test('a stream that only a dead server holds is hidden', async () =>

@@ -2,10 +2,10 @@
 import type { Finding } from '../../../api/advice/finding.ts';
 import { evidence, text } from '../../../api/advice/text.ts';
 import type * as k8s from '../../../kube/models.ts';
-import { events } from '../../../kube/resource.ts';
+import { coreEvents, events } from '../../../kube/resource.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import { parseTime } from '../../../ports/wall-time.ts';
-import { textAt } from '../../kube/api.ts';
+import { Api, Forbidden, textAt } from '../../kube/api.ts';
 import { found, merged } from '../findings.ts';
 import { fitToShow } from '../logs/masking.ts';
 import { podFailures } from '../pod-failure.ts';
@@ -44,7 +44,7 @@ export async function checkEvents(
   if (suspects.length === 0 || isHealthy(diagnosis)) return diagnosis;
   const chosen = suspects.toSorted((a, b) => Number(a.isPod) - Number(b.isPod)).slice(0, maxObjects);
   const warnings = chosen.map(async ({ label, name, uid, isPod }) => {
-    const own = await session.api.list(events, { namespace, fieldSelector: `type=Warning,regarding.uid=${uid}` });
+    const own = await listWarnings(session.api, namespace, String(uid));
     const [event] = own
       .filter((each) => timeOf(each) >= session.clock.now().wall - recent && !redundant.has(textAt(each, 'reason')))
       .toSorted((a, b) => timeOf(b) - timeOf(a));
@@ -52,6 +52,17 @@ export async function checkEvents(
   });
   const { value = [], unread } = await optionalRead('the events', Promise.all(warnings));
   return { ...diagnosis, findings: [...diagnosis.findings, ...merged(value.flat()), ...unread] };
+}
+
+/** Both APIs serve the same events. In Kubernetes 1.31, the built-in roles may read only the core API. */
+async function listWarnings(api: Api, namespace: string, uid: string): Promise<readonly k8s.Event[]> {
+  try {
+    return await api.list(events, { namespace, fieldSelector: `type=Warning,regarding.uid=${uid}` });
+  } catch (error) {
+    if (!(error instanceof Forbidden)) throw error;
+    const core = await api.list(coreEvents, { namespace, fieldSelector: `type=Warning,involvedObject.uid=${uid}` });
+    return core.map((event) => ({ ...event, note: event.message, deprecatedLastTimestamp: event.lastTimestamp }));
+  }
 }
 
 function findingOn(name: string, isPod: boolean, event: k8s.Event): Finding {

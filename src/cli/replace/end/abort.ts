@@ -14,22 +14,28 @@ import type { Resource } from '../../../kube/resource.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import type { SetFacts } from '../../../membership/model/observation.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
+import { drivers } from '../../../stores/drivers.ts';
 import { CommandError } from '../../io/outcome.ts';
 import type { Api } from '../../kube/api.ts';
 import type { Session } from '../../kube/session.ts';
 import { retryConflicts } from '../../operation/conflicts.ts';
+import { hooksIn } from '../../operation/hooks.ts';
 import { OperationLease } from '../../operation/lease.ts';
+import { maxAge } from '../../operation/pace.ts';
 import { findPod, holdFinalizer, isHeld, setHold } from '../hold.ts';
 import { readReplacementRecords } from '../record.ts';
 import type { ReplacementRecord } from '../record.ts';
 import { Journal } from '../journal.ts';
 import { restorePolicy } from './kept-volumes.ts';
+import { hookEffect } from './rollback.ts';
 
 export interface Aborted {
   /** What was undone, and what remains. */
   readonly notes: readonly string[];
   /** Nothing is left to continue. */
   readonly isOver: boolean;
+  /** Set if its Lease is still held, for `releaseLeases`. */
+  readonly journal?: Journal;
 }
 
 export async function abort(session: Session, name: string): Promise<Aborted> {
@@ -50,11 +56,21 @@ export async function abort(session: Session, name: string): Promise<Aborted> {
   const hadHolder = await lease.seize();
   const journal = new Journal([lease], await readReplacementRecords([lease]));
   const result = await undo(session, lease.set, name, journal.records.get(name));
-  // A request of that run may still reach the store, so the next one waits until the Lease expires.
   const isInDoubt = hadHolder && [...journal.records.values()].some(mayHaveChangedMembers);
   if (result.isOver) await journal.forget(name);
-  if (!isInDoubt) await journal.release([]);
+  if (isInDoubt) return { ...result, journal };
+  await journal.release([]);
   return result;
+}
+
+/** A request of the aborted run may still reach the store, and the next run must not start before it has expired. */
+export async function releaseLeases({ terminal, clock }: Session, results: readonly Aborted[]): Promise<void> {
+  const journals = results.flatMap(({ journal }) => journal ?? []);
+  if (journals.length === 0) return;
+  const wait = maxAge + Math.max(...Object.values(drivers).map(({ traits }) => traits.maxRequestLifetime));
+  terminal.note(`Waiting ${wait / 1000}s until no request of the aborted run can take effect.`);
+  await clock.sleep(wait);
+  for (const journal of journals) await journal.release([]);
 }
 
 async function undo(
@@ -83,6 +99,8 @@ async function undo(
     : `Released pod ${name}, which restarts on its old volume.`;
   if (!isUntouched && (!record || mayHaveChangedMembers(record)))
     return remains(`${state} If its member was removed, it cannot rejoin with that data.`);
+  if (!isUntouched && (record?.hasHook ?? hooksIn(found?.spec, undefined).length > 0))
+    return remains(`${state} ${hookEffect}`);
   const notes = [state];
   for (const pvc of intact.filter(({ spec }) => record?.volumes.includes(spec?.volumeName ?? '')))
     if (await retryConflicts(async () => restorePolicy(api, pvc)))

@@ -22,34 +22,65 @@ export async function retainVolume(api: Api, { name, uid, policy }: KeptVolume):
 /** Undoes `retainVolume` for the volume of a PVC that stays. Returns whether there was anything to undo. */
 export async function restorePolicy(api: Api, pvc: k8s.PersistentVolumeClaim): Promise<boolean> {
   const volume = await volumeOf(api, pvc);
-  const policy = volume?.metadata.annotations?.[policyAnnotation];
-  if (policy === undefined || volume?.spec?.claimRef?.uid !== pvc.metadata.uid) return false;
-  const { name, resourceVersion } = volume.metadata;
-  const metadata = { resourceVersion, annotations: { [policyAnnotation]: null } };
-  await api.patch(persistentVolumes, { name }, { metadata, spec: { persistentVolumeReclaimPolicy: policy } });
+  if (!volume || !isRetainedByUs(volume) || volume.spec?.claimRef?.uid !== pvc.metadata.uid) return false;
+  await undoRetention(api, volume);
   return true;
 }
 
+/** For a volume that `retainVolume` has changed. If its PVC is gone, Kubernetes then erases it. */
+export async function undoRetention(api: Api, volume: k8s.PersistentVolume): Promise<void> {
+  const { name, resourceVersion, annotations } = volume.metadata;
+  const metadata = { resourceVersion, annotations: { [policyAnnotation]: null } };
+  const spec = { persistentVolumeReclaimPolicy: annotations?.[policyAnnotation] };
+  await api.patch(persistentVolumes, { name }, { metadata, spec });
+}
+
+function isRetainedByUs({ metadata }: k8s.PersistentVolume): boolean {
+  return metadata.annotations?.[policyAnnotation] !== undefined;
+}
+
+/** The backups that we have made, and whose new PVC has no volume. They may take the room that it needs. */
+export async function readBlockingVolumes(
+  api: Api,
+  record: ReplacementRecord,
+): Promise<readonly k8s.PersistentVolume[]> {
+  const all = await readOldVolumes(api, [record]);
+  return all.flatMap((old) =>
+    old.kind === 'uncompared' && old.isSuccessorPending && isRetainedByUs(old.object) ? old.object : [],
+  );
+}
+
 /** What has become of a volume that was retained. */
-export type OldVolume =
+export type OldVolume = VolumeFate & {
+  /** The user has accepted the loss of data that only this volume may have. */
+  readonly hasLostData: boolean;
+};
+
+type VolumeFate =
   /** It has the recorded UID, no PVC uses it, and the pod's new volume has other storage. */
   | { readonly kind: 'backup'; readonly name: string; readonly object: k8s.PersistentVolume }
   /** The same, but the pod has no new volume yet, or the two cannot be compared. */
-  | { readonly kind: 'uncompared'; readonly name: string; readonly object: k8s.PersistentVolume }
+  | {
+      readonly kind: 'uncompared';
+      readonly name: string;
+      readonly object: k8s.PersistentVolume;
+      readonly isSuccessorPending: boolean;
+    }
   /** The pod's new PVC has this volume, or its storage. */
   | { readonly kind: 'reused'; readonly name: string; readonly pvc: string }
   /** Another PVC has it, or can take it. */
   | { readonly kind: 'claimable'; readonly name: string }
-  /** A volume with its name may exist, with another UID. */
+  /** Or its reclaim policy is erasing it. A volume with its name may exist, with another UID. */
   | { readonly kind: 'deleted'; readonly name: string }
   | { readonly kind: 'unread'; readonly name: string };
 
 /** Never throws, because it follows a run that may have failed. */
 export async function readOldVolumes(api: Api, records: readonly ReplacementRecord[]): Promise<readonly OldVolume[]> {
   const reads = records.flatMap((record) =>
-    record.volumes.map(async (name) =>
-      readOldVolume(api, name, record).catch(() => ({ kind: 'unread', name }) as const),
-    ),
+    record.volumes.map(async (name) => ({
+      ...(await readOldVolume(api, name, record).catch(() => ({ kind: 'unread', name }) as const)),
+      hasLostData: record.losses.length > 0,
+    })),
   );
   return Promise.all(reads);
 }
@@ -71,7 +102,7 @@ export async function requireNewStorage(api: Api, record: ReplacementRecord): Pr
 /** Another run would find the same. */
 export class StorageReused extends RefusedError {}
 
-async function readOldVolume(api: Api, name: string, record: ReplacementRecord): Promise<OldVolume> {
+async function readOldVolume(api: Api, name: string, record: ReplacementRecord): Promise<VolumeFate> {
   const object = await api.find(persistentVolumes, { name });
   if (!object || object.metadata.deletionTimestamp !== undefined) return { kind: 'deleted', name };
   const uid = record.volumeUids?.[name];
@@ -82,11 +113,14 @@ async function readOldVolume(api: Api, name: string, record: ReplacementRecord):
   if (pvc?.endsWith(`-${record.pod}`) !== true || (uid === undefined && !isReleased))
     return { kind: 'claimable', name };
   const claim = await api.find(persistentVolumeClaims, { namespace, name: pvc });
-  const successor = claim && !record.pvcUids.includes(claim.metadata.uid) ? await volumeOf(api, claim) : undefined;
+  const isNew = claim !== undefined && !record.pvcUids.includes(claim.metadata.uid);
+  const successor = isNew ? await volumeOf(api, claim) : undefined;
   const isSame = successor && (successor.metadata.name === name || isSameStorage(object, successor));
   if (isSame === true) return { kind: 'reused', name, pvc };
   if (!isReleased) return { kind: 'claimable', name };
-  return { kind: isSame === false ? 'backup' : 'uncompared', name, object };
+  if (object.spec?.persistentVolumeReclaimPolicy !== 'Retain') return { kind: 'deleted', name };
+  if (isSame === false) return { kind: 'backup', name, object };
+  return { kind: 'uncompared', name, object, isSuccessorPending: isNew && claim.spec?.volumeName === undefined };
 }
 
 async function volumeOf(api: Api, { spec }: k8s.PersistentVolumeClaim): Promise<k8s.PersistentVolume | undefined> {
@@ -99,7 +133,7 @@ export interface Backup<Words = string> {
   /** The PVC that `claim` creates for it. */
   readonly pvc: string;
   readonly claim: Words;
-  /** Only for a verified backup, once the new member has caught up. */
+  /** Only for a verified backup, once the new member has caught up, and if no loss was accepted. */
   readonly delete?: Words;
 }
 
@@ -121,6 +155,6 @@ export function backupOf(old: OldVolume, namespace: string, hasSucceeded: boolea
     volume,
     pvc,
     claim: sentences(step({ kind: 'ClaimKeptVolume', namespace, volume, pvc, request }, bare)),
-    ...(old.kind === 'backup' && hasSucceeded && { delete: sentences(deletion) }),
+    ...(old.kind === 'backup' && hasSucceeded && !old.hasLostData && { delete: sentences(deletion) }),
   };
 }

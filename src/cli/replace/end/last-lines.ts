@@ -17,7 +17,9 @@ export function oldVolumeLines(old: OldVolume, backup: Backup<Message> | undefin
   return ['', ...restore, ...deletion];
 }
 
-function stateOf({ kind, name }: OldVolume): string {
+function stateOf({ kind, name, hasLostData }: OldVolume): string {
+  if (kind === 'backup' && hasLostData)
+    return `The old data is on PersistentVolume ${name}. Keep it: it may have the only copy of the data whose loss you accepted.`;
   switch (kind) {
     case 'backup':
       return `The old data is on PersistentVolume ${name}.`;
@@ -28,7 +30,7 @@ function stateOf({ kind, name }: OldVolume): string {
     case 'claimable':
       return `PersistentVolume ${name} is not a backup: a PVC uses it, or can take it.`;
     case 'deleted':
-      return `The old PersistentVolume ${name} was deleted, so there is no backup.`;
+      return `The old PersistentVolume ${name} is deleted or being reclaimed, so there is no backup.`;
     case 'unread':
       return `PersistentVolume ${name} could not be read, so it is not verified as a backup.`;
   }

@@ -18,6 +18,8 @@ export interface Unfinished {
   readonly cannotReturn: boolean;
 }
 
+export const hookEffect = 'If its preStop hook has removed its member, it cannot rejoin with that data.';
+
 type Result = 'untouched' | 'released' | 'stopped';
 
 /**

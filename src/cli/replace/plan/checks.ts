@@ -9,6 +9,7 @@ import { hasShortCopy } from '../../../membership/data/fuller-copies.ts';
 import { dataPolicyOf } from '../../../membership/data/policies.ts';
 import type { StopRisk } from '../../../membership/data/data-policy.ts';
 import type { CheckTable } from '../../../membership/model/check.ts';
+import type { ReplicaGroup } from '../../../membership/model/evidence.ts';
 import { symptom } from '../../../membership/model/explanation.ts';
 import { isDesired } from '../../../membership/model/observation.ts';
 import type { PodStorage } from '../../../membership/model/storage.ts';
@@ -22,7 +23,7 @@ import { showsContact } from '../../../membership/state/signs-of-life.ts';
 import { holdingsOf, unsupportedIn } from '../../../membership/views/replicas.ts';
 import { quoteCondition } from '../../io/conditions.ts';
 import { conditionOf } from '../../diagnosis/report.ts';
-import { unsafe, unverified } from './procedure.ts';
+import { unlessStated, unsafe, unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
 import { possiblyRemoved } from '../read/removed-pods.ts';
 import type { PodToReplace } from '../read/subject.ts';
@@ -91,8 +92,11 @@ function memberKnown({ pod, members }: PodToReplace, { assessments, context }: R
   );
 }
 
-function volumesKnown({ volumes: { problem } }: PodToReplace): Objection | undefined {
-  return problem === undefined ? undefined : unverified(problem);
+function volumesKnown({ volumes: { problem, misfit }, assumed }: PodToReplace): Objection | undefined {
+  if (problem !== undefined) return unverified(problem);
+  if (misfit === undefined || assumed.includes('--volume-fits')) return undefined;
+  const vouching = 'If you know that the pod gets an empty volume that fits, pass --volume-fits.';
+  return unlessStated('--volume-fits', misfit, vouching);
 }
 
 /** A non-voter may be replaced during a membership change, because that change may be waiting for its pod. */
@@ -165,12 +169,20 @@ export function dataOnlyOnVolume({ cluster: { context }, pod, workload, members 
   const risks = dataPolicyOf(context).stopRisks(pod, true, { ...context, facts });
   if (facts.replicaPlacement?.kind !== 'known') return risks;
   // The policy only says that a stopped pod has not listed its groups. A user who decides on a loss needs their names.
-  const holdings = holdingsOf(members[0]?.id ?? '', facts);
+  const id = members[0]?.id ?? '';
+  const holdings = holdingsOf(id, facts);
+  const hasListed = facts.replicaPlacement.reporters.includes(id);
   const hidden =
     holdings.kind === 'unknown'
       ? [`What only ${pod.name} holds is unknown: ${holdings.cause}.`]
-      : holdings.hidden.slice(0, 1).map(() => `No running pod has a copy of ${someOf(holdings.hidden)}.`);
+      : [holdings.hidden, hasListed ? [] : holdings.groups.flatMap(hiddenConsumersOf)]
+          .filter((names) => names.length > 0)
+          .map((names) => `No running pod has a copy of ${someOf(names)}.`);
   const fact = holdings.kind === 'unknown' ? holdings.fact : undefined;
   const remedy = fact && { remedy: sentences(symptom({ kind: 'DriverReports', fact })) };
   return [...risks, ...hidden.map((message) => ({ message, isLasting: true, ...remedy }))];
+}
+
+function hiddenConsumersOf({ name, hiddenConsumers = [] }: ReplicaGroup): readonly string[] {
+  return hiddenConsumers.map((consumer) => `consumer ${consumer} of ${name}`);
 }

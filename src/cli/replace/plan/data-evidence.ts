@@ -5,8 +5,8 @@ import { omittedPods, possiblyRemoved, removalEvidence, votingPods } from '../re
 import type { PastRemovalEvidence } from '../read/removed-pods.ts';
 import type { PodToReplace } from '../read/subject.ts';
 import { requestStep } from '../request.ts';
-import { unverified } from './procedure.ts';
 import type { Objection } from './procedure.ts';
+import { unlessStated } from './procedure.ts';
 
 export type DataEvidence =
   /** The quorum lists the pod's member, or did until this replacement removed it. */
@@ -24,16 +24,16 @@ export function dataEvidence(subject: PodToReplace): DataEvidence | Objection {
   const isMajority = 2 * otherVoters(subject) > votingPods(cluster).length && possiblyRemoved(cluster).length === 0;
   if (omitted.length === 0 || isMajority)
     return { kind: wasMember || members.some(({ neverRan }) => neverRan !== true) ? 'member' : 'majority' };
-  const evidence = removalEvidence(omitted, cluster, raftCluster, request);
+  const othersHaveData = request.othersHaveData === true || subject.assumed.includes('--others-have-data');
+  const evidence = removalEvidence(omitted, cluster, raftCluster, { ...request, othersHaveData });
   if (evidence) return { ...evidence, omitted };
   const wording = { condition: 'Only if your latest writes are there', lead: 'run' };
-  return unverified(
-    sentences(
-      `The cluster of ${cluster.context.state.leader?.pod} omits ${someOf(omitted)}, and the cause is unknown.`,
-      'If it started on an empty volume, the omitted pods hold the only copies of your data.',
+  return unlessStated(
+    '--others-have-data',
+    `The cluster of ${cluster.context.state.leader?.pod} omits ${someOf(omitted)}, and the cause is unknown. ` +
+      'If it started on an empty volume, the omitted pods hold the only copies of your data. ' +
       'Keep every volume, and read your data from that cluster.',
-      requestStep(pod.namespace, { ...request, othersHaveData: true }, wording),
-    ),
+    sentences(requestStep(pod.namespace, { ...request, othersHaveData: true }, wording)),
   );
 }
 
@@ -46,7 +46,7 @@ export function describeData(evidence: DataEvidence, subject: PodToReplace, isLo
   const omitted = someOf(evidence.omitted);
   return evidence.kind === 'recorded'
     ? `${live}. RaftCluster ${evidence.raftCluster} records that the operator removed ${omitted}.`
-    : `${live}. Not verified: you state that the cluster has your data without ${omitted} (--others-have-data).`;
+    : `${live}. Not verified: you state with --others-have-data that the cluster has your data without ${omitted}.`;
 }
 
 function otherVoters({ cluster, members }: PodToReplace): number {

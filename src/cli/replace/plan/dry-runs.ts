@@ -9,10 +9,12 @@ import type { Api, DryRun } from '../../kube/api.ts';
 import { isGuardDenial } from '../../operation/guarded-deletion.ts';
 import { holdFinalizer } from '../hold.ts';
 import type { PodToReplace } from '../read/subject.ts';
+import type { Volumes } from '../read/volumes.ts';
+import { isExplainedByOldPvc } from './quotas.ts';
 
 /** Returns what could not be checked. Throws `RefusedError` if the API server would refuse a write. */
 export async function sendDryRuns(api: Api, subject: PodToReplace): Promise<readonly string[]> {
-  const gaps = await Promise.all(writesFor(subject).map(async (write) => send(api, write)));
+  const gaps = await Promise.all(writesFor(subject).map(async (write) => send(api, write, subject.volumes)));
   return [...new Set(gaps)].filter((gap) => gap !== undefined).map((gap) => `Not checked: ${gap}`);
 }
 
@@ -30,8 +32,8 @@ function writesFor({ pod: { namespace, name, terminating }, object, volumes }: P
   return writes;
 }
 
-async function send(api: Api, write: DryRun): Promise<string | undefined> {
-  const { body: _, ...permission } = write;
+async function send(api: Api, write: DryRun, volumes: Volumes): Promise<string | undefined> {
+  const { body, ...permission } = write;
   // The StatefulSet controller creates the PVC, so the user need not be allowed to.
   if (write.verb === 'create' && !(await api.allows(permission)))
     return `whether the new PVC is admitted. Missing permission: ${describePermission(permission)}.`;
@@ -42,11 +44,14 @@ async function send(api: Api, write: DryRun): Promise<string | undefined> {
     // Admission comes before the check that the name is taken.
     if (error instanceof KubeError && error.status === 409) return undefined;
     if (write.verb === 'delete' && isGuardDenial(error)) {
-      await send(api, { ...write, verb: 'patch', body: { metadata: { annotations: { [allowDeletionKey]: 'true' } } } });
+      const override = { metadata: { annotations: { [allowDeletionKey]: 'true' } } };
+      await send(api, { ...write, verb: 'patch', body: override }, volumes);
       return 'whether any rule besides the deletion guard refuses a deletion.';
     }
     if (!isDenial(error)) throw error;
-    if (error.message.includes('exceeded quota')) return 'the storage quota, which still counts the old PVC.';
+    const old = volumes.data.find(({ successor }) => successor === body);
+    // Quotas are the last step of admission, so every other rule has passed.
+    if (old && isExplainedByOldPvc(error.message, old)) return undefined;
     const cause = evidence('the API server', error.message);
     throw new RefusedError(
       text`Nothing was changed, because a dry run failed: ${describePermission(permission)}. ${cause}`,

@@ -15,7 +15,7 @@ import { dataEvidence, describeData } from './data-evidence.ts';
 import type { DataEvidence } from './data-evidence.ts';
 import { describeJoin } from './join-evidence.ts';
 import { unverified } from './procedure.ts';
-import type { Objection, Procedure } from './procedure.ts';
+import type { NeededFlag, Objection, Procedure } from './procedure.ts';
 import { procedures } from './procedures.ts';
 import { volumeNotes } from './volume-notes.ts';
 import type { PodToReplace } from '../read/subject.ts';
@@ -66,12 +66,15 @@ export function planFor(subject: PodToReplace): ReplacementPlan | Objection {
   return { id, data, procedure, losses, unkept, notes };
 }
 
-export function lossRefusal(losses: readonly string[]): Message {
-  return sentences(
-    ...losses,
-    'Keep the volume, or see docs/guides/replace-member.md#data-on-one-member-only.',
-    'To replace it anyway, pass --accept-data-loss.',
-  );
+/** The plan as it is once the user has passed every flag that lifts an objection, and those flags. */
+export function planWithWaivers(subject: PodToReplace): {
+  readonly plan: ReplacementPlan | Objection;
+  readonly waivers: readonly NeededFlag[];
+} {
+  const plan = planFor(subject);
+  if (!('verdict' in plan) || !plan.waiver) return { plan, waivers: [] };
+  const rest = planWithWaivers({ ...subject, assumed: [...subject.assumed, plan.waiver.flag] });
+  return { plan: rest.plan, waivers: [plan.waiver, ...rest.waivers] };
 }
 
 export function forUser(message: Message, { inspection }: Pick<PodToReplace, 'inspection'>): Message {
@@ -86,9 +89,12 @@ function describeUncompared(pod: string, streams: readonly string[]): readonly s
   ];
 }
 
-function warnings({ pod, isStranded }: PodToReplace): readonly string[] {
+function warnings({ pod, isStranded, mayBeStranded, hooks }: PodToReplace): readonly string[] {
+  const forcing = isStranded
+    ? 'does not respond, so the pod is force-deleted'
+    : 'may be lost. If it does not stop the pod in time, the pod is force-deleted';
   return [
-    isStranded &&
-      `The node of ${pod.name} does not respond, so the pod is force-deleted. Make sure that the node is off.`,
-  ].filter((warning) => warning !== false);
+    ...(isStranded || mayBeStranded ? [`The node of ${pod.name} ${forcing}. Make sure that the node is off.`] : []),
+    ...hooks.map((hook) => `${hook}.`),
+  ];
 }

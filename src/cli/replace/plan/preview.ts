@@ -1,7 +1,9 @@
 import type { Message } from '../../../api/advice/message.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
 import type { CommandOutcome } from '../../io/outcome.ts';
-import { lossRefusal, planFor } from './plan.ts';
+import { withoutBackup } from '../read/volumes.ts';
+import { riskRefusal } from './consent.ts';
+import { planFor } from './plan.ts';
 import { unsafe } from './procedure.ts';
 import type { Objection } from './procedure.ts';
 import { requestStep } from '../request.ts';
@@ -28,15 +30,17 @@ export function previewReplacement(
   isForScript: boolean,
 ): Replacement<Message> {
   const { name: pod, namespace } = subject.pod;
-  const plan = planFor(subject);
+  const noBackup = subject.volumes.unkept.length > 0;
+  const plan = planFor(noBackup ? { ...subject, volumes: withoutBackup(subject.volumes) } : subject);
   if ('verdict' in plan) return refused(pod, plan);
   const { id, losses, unkept, notes } = plan;
   const isLossy = losses.length > 0;
-  if (isLossy && !acceptsLosses) return { ...refused(pod, unsafe(lossRefusal(losses))), losses };
+  if (isLossy && !acceptsLosses) return { ...refused(pod, unsafe(riskRefusal({ losses, unkept: [] }))), losses };
   const isStated = plan.data.kind === 'vouched' || ['declared', 'vouched'].includes(plan.procedure.joins.kind);
   const safety = isStated ? 'is safe now, if what you state is true' : 'is safe now';
   const flags = [
-    ...(isLossy || unkept.length > 0 ? ['--accept-data-loss'] : []),
+    ...(isLossy ? ['--accept-data-loss'] : []),
+    ...(noBackup ? ['--no-backup'] : []),
     ...(isForScript ? ['--yes', '--no-wait', `--plan=${id}`] : []),
   ];
   return {

@@ -1,4 +1,5 @@
 import type { Message } from '../../../api/advice/message.ts';
+import { sentences } from '../../../api/advice/text.ts';
 import type { StartScript } from '../../../membership/model/startup.ts';
 import type { PodToReplace } from '../read/subject.ts';
 
@@ -6,6 +7,14 @@ import type { PodToReplace } from '../read/subject.ts';
 export interface Objection {
   readonly verdict: 'findings' | 'unknown';
   readonly message: Message;
+  /** The flag with which the user can state what we cannot verify. */
+  readonly waiver?: NeededFlag;
+}
+
+/** Each flag accepts one risk. */
+export interface NeededFlag {
+  readonly flag: '--accept-data-loss' | '--no-backup' | '--others-have-data' | '--script-joins' | '--volume-fits';
+  readonly reason: string;
 }
 
 /** Why the empty pod is expected to join. */
@@ -41,4 +50,8 @@ export function unsafe(message: Message): Objection {
 
 export function unverified(message: Message): Objection {
   return { verdict: 'unknown', message };
+}
+
+export function unlessStated(flag: NeededFlag['flag'], reason: string, next: Message): Objection {
+  return { ...unverified(sentences(reason, next)), waiver: { flag, reason } };
 }

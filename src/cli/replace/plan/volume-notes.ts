@@ -1,3 +1,5 @@
+import { quantityToScalar } from '@kubernetes/client-node/dist/util.js';
+import { requestOf } from '../read/next-volume.ts';
 import type { DataPvc, Volumes } from '../read/volumes.ts';
 
 /** What the plan says about the old and the new volumes. */
@@ -5,11 +7,19 @@ export function volumeNotes({ data, others }: Volumes): readonly string[] {
   return [
     ...data.flatMap((pvc) => [
       pvc.volume && `PersistentVolume ${pvc.volume.name} is retained until you delete it.`,
+      pvc.forgone === undefined ? undefined : `PersistentVolume ${pvc.forgone} is not kept (--no-backup).`,
+      sizeNote(pvc),
       pvc.nextClass === undefined ? undefined : `The new PVC ${pvc.name} gets the storage class ${pvc.nextClass}.`,
       supplyNote(pvc),
     ]),
     ...others.map((name) => `PVC ${name} is kept. If it ties the pod to a dead node, delete it too.`),
   ].filter((note) => note !== undefined);
+}
+
+function sizeNote({ name, object, successor }: DataPvc): string | undefined {
+  const [before, after] = [requestOf(object), requestOf(successor)];
+  if (quantityToScalar(before) <= quantityToScalar(after)) return undefined;
+  return `PVC ${name} shrinks from ${before} to ${after}. Not checked: whether the data fits.`;
 }
 
 function supplyNote({ name, next }: DataPvc): string | undefined {

@@ -40,7 +40,7 @@ export async function readNextVolume(api: Api, succession: Succession): Promise<
   if (quantityToScalar(before) > quantityToScalar(after))
     return unfit(
       `PVC ${oldClaim.metadata.name} has ${before}, but its volumeClaimTemplate gives a new one only ${after}. ` +
-        `First raise the size in that template (${templateGuide}).`,
+        `First raise the size in that template (docs/guides/replace-member.md#raise-the-size).`,
     );
   try {
     return await readSupply(api, succession);
@@ -134,7 +134,7 @@ function fits(volume: k8s.PersistentVolume, claim: k8s.ClaimTemplate, className:
   );
 }
 
-function requestOf({ spec }: k8s.ClaimTemplate): string {
+export function requestOf({ spec }: k8s.ClaimTemplate): string {
   return spec?.resources?.requests?.['storage'] ?? '';
 }
 

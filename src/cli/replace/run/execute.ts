@@ -11,7 +11,7 @@ import { deleteGuarded } from '../../operation/guarded-deletion.ts';
 import { maxAge } from '../../operation/pace.ts';
 import type { Poll, StoreConnection } from '../../operation/store.ts';
 import { setHold } from '../hold.ts';
-import { retainVolume } from '../end/kept-volumes.ts';
+import { retainVolume, undoRetention } from '../end/kept-volumes.ts';
 import type { ReplacementWrite } from './steps.ts';
 
 /** `sent` is no proof that a change has taken effect. Only the next poll shows that. `unknown` may take effect later. */
@@ -40,6 +40,11 @@ export async function execute(
     case 'RetainVolume':
       await retainVolume(api, action.volume);
       return sent(`Set PersistentVolume ${action.volume.name} to Retain.`);
+    case 'ReclaimVolume':
+      await undoRetention(api, action.volume);
+      return sent(
+        `Restored the reclaim policy of PersistentVolume ${action.volume.metadata.name}, which gives up the backup.`,
+      );
     case 'HoldPod':
       await setHold(api, action.pod, true);
       return sent(`Added a finalizer that keeps pod ${pod} from restarting.`);

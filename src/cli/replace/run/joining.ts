@@ -1,6 +1,7 @@
 /** The second half of a replacement: the empty pod becomes a member. */
 import type { Message } from '../../../api/advice/message.ts';
 import { sentences, text } from '../../../api/advice/text.ts';
+import type * as k8s from '../../../kube/models.ts';
 import { explain } from '../../../membership/diagnose/advice/explain.ts';
 import { podOfMember } from '../../../membership/model/identity.ts';
 import type { SetFacts } from '../../../membership/model/observation.ts';
@@ -12,6 +13,7 @@ import type { Poll } from '../../operation/store.ts';
 import { blockingVoter, managesLearner } from '../plan/etcd.ts';
 import type { ReplacementRecord } from '../record.ts';
 import type { Request } from '../request.ts';
+import { requestStep } from '../request.ts';
 import type { ReplacementWrite, ReplacementWait } from './steps.ts';
 
 export interface Joining {
@@ -22,6 +24,8 @@ export interface Joining {
   readonly request: Request;
   /** The omitted pods for which there is `RemovalEvidence`. */
   readonly removed: readonly string[];
+  /** The backups that may keep the new PVCs from getting a volume. */
+  readonly blocking: readonly k8s.PersistentVolume[];
   /** The pod has had the time that a healthy one takes. */
   readonly isOverdue: boolean;
 }
@@ -52,6 +56,10 @@ export function nextJoiningStep(joining: Joining): ReplacementWrite | Replacemen
   const { raft, settings, traits } = cluster.context;
   const member = raft.configuration.find(({ name }) => podOfMember(name, settings) === pod);
   const hasQuorum = asRollout(cluster, restart).desiredBudget !== undefined;
+  const [backup] = hasQuorum ? joining.blocking : [];
+  // We never erase a volume that we have kept for a loss.
+  if (backup && request.noBackup === true && record.losses.length === 0)
+    return { kind: 'ReclaimVolume', volume: backup };
   // etcd would also promote a learner that has just died, which can cost the quorum.
   const isLiveLearner = member !== undefined && member.suffrage !== 'Voter' && raft.live.has(member.id);
   if (hasQuorum && isLiveLearner && managesLearner(set, poll.operator))
@@ -64,7 +72,18 @@ export function nextJoiningStep(joining: Joining): ReplacementWrite | Replacemen
     return { kind: 'AddLearner', peerUrl: record.peerUrl };
   const state = 'message' in next ? explain(next.message, cluster) : undefined;
   // No revert is advised, because the new template may be what keeps an empty pod from starting a second cluster.
-  return { kind: 'Wait', message: sentences(state, stateOfAwaited(pod, poll, isOverdue)) };
+  const awaited = stateOfAwaited(pod, poll, isOverdue);
+  return {
+    kind: 'Wait',
+    message: sentences(state, awaited, awaited !== undefined && backup && wayToRoom(backup, joining)),
+  };
+}
+
+function wayToRoom({ metadata: { name } }: k8s.PersistentVolume, { poll, record, request }: Joining): Message {
+  const condition = `If the storage has no room for the new volume beside the backup ${name}`;
+  if (record.losses.length > 0) return `${condition}, add room. That backup may have the only copy of some data.`;
+  const lead = 'add room, or stop this command and erase the backup with';
+  return sentences(requestStep(poll.snapshot.namespace, { ...request, noBackup: true }, { condition, lead }));
 }
 
 function unsealing({ inspection, record: { pod } }: Joining): Message | undefined {

@@ -9,6 +9,7 @@ import type { Api } from '../../kube/api.ts';
 import type { Session } from '../../kube/session.ts';
 import { whyAwaited } from '../../operation/awaited-pod.ts';
 import type { Poll } from '../../operation/store.ts';
+import { readBlockingVolumes } from '../end/kept-volumes.ts';
 import { downVoters } from '../plan/etcd.ts';
 import { nextJoiningStep } from './joining.ts';
 import type { NeedsUser } from './joining.ts';
@@ -60,7 +61,8 @@ async function ownNext(pod: string, round: Round): Promise<Next> {
   if (record && (await isReplaced(session.api, record, inspection))) {
     const { set } = workloadOf(pod, inspection);
     const removed = await readRemovedPods(record, round);
-    return { pod, step: nextJoiningStep({ ...round, set, record, removed }), isJoining: true };
+    const blocking = await readBlockingVolumes(session.api, record);
+    return { pod, step: nextJoiningStep({ ...round, set, record, removed, blocking }), isJoining: true };
   }
   if (hasPod(pod, inspection)) return planned(pod, round, false, nextWrite);
   return { pod, step: { kind: 'Wait', message: whyAwaited(pod, poll, true) ?? '' } };

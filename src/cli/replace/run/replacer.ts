@@ -1,6 +1,6 @@
 import { render } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
-import { text } from '../../../api/advice/text.ts';
+import { sentences, text } from '../../../api/advice/text.ts';
 import { KubeError } from '../../../kube/kube-error.ts';
 import { pvcsOf } from '../../../membership/views/volumes.ts';
 import { CommandError, messageOf, RefusedError } from '../../io/outcome.ts';
@@ -11,7 +11,7 @@ import { readOperator } from '../../operation/operator-facts.ts';
 import { maxAge, maxTransfers, pollInterval, usualWait } from '../../operation/pace.ts';
 import type { Poll, StoreConnection } from '../../operation/store.ts';
 import { requireNewStorage } from '../end/kept-volumes.ts';
-import { rollBack } from '../end/rollback.ts';
+import { hookEffect, rollBack } from '../end/rollback.ts';
 import { requireConsent } from '../plan/consent.ts';
 import type { Consent } from '../plan/consent.ts';
 import { holdFinalizer } from '../hold.ts';
@@ -133,7 +133,7 @@ export class Replacer {
     if (isJoining) this.replaced.add(pod);
     if (isJoining && record) await requireNewStorage(session.api, record);
     const isLast = pod === request.pods.at(-1) && !managesLearner(workloadOf(pod, inspection).set, poll.operator);
-    if (step === undefined || (isJoining && isLast && !waits)) return 'done';
+    if (step === undefined || (isJoining && isLast && !waits && step.kind !== 'ReclaimVolume')) return 'done';
     if (step.kind === 'NeedsUser') return this.#waiting.blockedBy(new RefusedError(step.message), userPatience);
     if (step.kind === 'Objection')
       return this.#objected(
@@ -225,7 +225,8 @@ export class Replacer {
       await (record ? this.#journal.save({ ...record, updatedAt: clock.now().wall }) : this.#journal.renew());
       const result = await rollBack(api, { namespace, pod, pvcs, pvcUids, cannotReturn: this.#cannotReturn.has(pod) });
       const fate = subject?.isStranded === true ? 'keeps' : 'restarts on';
-      if (result === 'released') log(`Released pod ${pod}, which ${fate} its old volume.`);
+      if (result === 'released')
+        log(sentences(`Released pod ${pod}, which ${fate} its old volume.`, record?.hasHook === true && hookEffect));
       if (result === 'stopped') log(`Pod ${pod} stays stopped (finalizer ${holdFinalizer}) until you continue.`);
     } catch (error) {
       log(text`Pod ${pod} may stay stopped (finalizer ${holdFinalizer}) until you continue. ${messageOf(error)}`);

@@ -1,6 +1,7 @@
 /** The next step of a replacement follows from fresh reads and its record alone, so any run can continue any other. */
 import { isDeepStrictEqual } from 'node:util';
 
+import type * as k8s from '../../../kube/models.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { successorsOf } from '../../../membership/assess/successors.ts';
 import type { Member } from '../../../membership/model/evidence.ts';
@@ -14,6 +15,7 @@ import type { DataPvc, KeptVolume } from '../read/volumes.ts';
 export type ReplacementWrite =
   | { readonly kind: 'Record'; readonly record: Omit<ReplacementRecord, 'updatedAt'> }
   | { readonly kind: 'RetainVolume'; readonly volume: KeptVolume }
+  | { readonly kind: 'ReclaimVolume'; readonly volume: k8s.PersistentVolume }
   | { readonly kind: 'TransferLeadership'; readonly to: Pick<Member, 'id' | 'name'> }
   | { readonly kind: 'HoldPod' | 'StopPod' | 'ReleasePod' | 'ForceDeletePod'; readonly pod: PodToReplace['object'] }
   | { readonly kind: 'RemoveMember' | 'DisarmAlarm' | 'PromoteLearner'; readonly member: string }
@@ -82,6 +84,8 @@ function recordFor(subject: PodToReplace, plan: ReplacementPlan): Omit<Replaceme
     volumes: [...new Set([...(record?.volumes ?? []), ...kept.map(({ name }) => name)])],
     volumeUids: { ...record?.volumeUids, ...Object.fromEntries(kept.map(({ name, uid }) => [name, uid])) },
     changesMembers: isChangeNext || record?.changesMembers === true || member !== removal,
+    hasHook: subject.hooks.length > 0 || record?.hasHook === true,
+    requested: [...new Set([...(record?.requested ?? []), ...subject.request.pods])],
     ...(member !== undefined && { member }),
     ...(peerUrl !== undefined && { peerUrl }),
     ...(plan.data.kind === 'vouched' && { othersHaveData: true }),

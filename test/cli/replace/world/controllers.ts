@@ -18,6 +18,7 @@ export class Controllers {
     let mayCreate = true;
     for (const name of podNames(this.#state.setup)) {
       this.#collect(name);
+      this.#reclaim();
       const pod = this.#find('pods', name);
       // The StatefulSet controller also creates the PVCs of a Pending pod, even of one that is terminating.
       if (mayCreate && (!pod || pod.status?.['phase'] === 'Pending')) this.#provision(name);
@@ -32,6 +33,8 @@ export class Controllers {
       const { name, deletionTimestamp } = pod.metadata;
       if (pod.spec['nodeName'] !== 'on') continue;
       if (deletionTimestamp === undefined) {
+        const pvc = this.#find('persistentvolumeclaims', `data-${name}`);
+        if (pvc && pvc.spec['volumeName'] === undefined) continue;
         const runs = name in this.#state.cluster.running || this.#etcd.start(name, this.#diskOf(pod));
         setStatus(pod, runs ? 'running' : 'crashed');
         continue;
@@ -58,10 +61,16 @@ export class Controllers {
     if (pvc?.metadata.deletionTimestamp === undefined || this.#find('pods', name)?.spec['nodeName'] !== undefined)
       return;
     drop(this.#state, 'persistentvolumeclaims', pvc.metadata.name);
-    const volume = String(pvc.spec['volumeName']);
-    if (this.#find('persistentvolumes', volume)?.spec['persistentVolumeReclaimPolicy'] === 'Retain') return;
-    drop(this.#state, 'persistentvolumes', volume);
-    Reflect.deleteProperty(disks, volume);
+  }
+
+  #reclaim(): void {
+    const { objects, disks } = this.#state;
+    const claimed = Object.values(objects['persistentvolumeclaims'] ?? {}).map(({ spec }) => spec['volumeName']);
+    for (const [name, { spec }] of Object.entries(objects['persistentvolumes'] ?? {})) {
+      if (claimed.includes(name) || spec['persistentVolumeReclaimPolicy'] !== 'Delete') continue;
+      drop(this.#state, 'persistentvolumes', name);
+      Reflect.deleteProperty(disks, name);
+    }
   }
 
   #isUsed(pvc: Stored | undefined): boolean {
@@ -71,9 +80,14 @@ export class Controllers {
   #provision(pod: string): void {
     const state = this.#state;
     const name = `data-${pod}`;
-    if (state.setup.hasEmptyDir === true || this.#find('persistentvolumeclaims', name)) return;
+    if (state.setup.hasEmptyDir === true) return;
+    const pvc =
+      this.#find('persistentvolumeclaims', name) ?? store(state, 'persistentvolumeclaims', name, { spec: {} });
+    const isFull = Object.keys(state.objects['persistentvolumes'] ?? {}).length >= (state.maxVolumes ?? Infinity);
+    if (pvc.spec['volumeName'] !== undefined || isFull) return;
     const volumeName = state.cluster.members.length === 0 ? `pv-${pod}` : `pv-${++state.serial}`;
-    const { uid } = store(state, 'persistentvolumeclaims', name, { spec: { volumeName } }).metadata;
+    pvc.spec['volumeName'] = volumeName;
+    const { uid } = pvc.metadata;
     store(state, 'persistentvolumes', volumeName, {
       metadata: { annotations: { 'pv.kubernetes.io/provisioned-by': 'disks.example.com' } },
       spec: {

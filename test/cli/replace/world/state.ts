@@ -1,5 +1,7 @@
 /** Everything that outlasts a run of the command, as plain data. A copy of it is what a killed run leaves behind. */
 export interface State {
+  /** The provisioner has no room for more. */
+  maxVolumes?: number;
   readonly setup: Setup;
   /** Monotonic milliseconds. */
   now: number;

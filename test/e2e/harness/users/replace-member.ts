@@ -27,11 +27,14 @@ export function show(label: string, line: string): void {
 export class Administrator {
   /** What they ran, without immediate repeats. */
   readonly commands: string[] = [];
+  /** Whether they may change PersistentVolumes. If not, they confirm each plan with `--no-backup`. */
+  readonly keepsBackups: boolean;
   readonly #label: string;
   readonly #env: Variables;
 
   /** `env` has kubectl, the plugin and a kubeconfig. */
-  constructor(label: string, env: Variables) {
+  constructor(label: string, env: Variables, keepsBackups = true) {
+    this.keepsBackups = keepsBackups;
     this.#label = label;
     this.#env = env;
   }
@@ -54,7 +57,8 @@ export class Administrator {
 
   /** Repeats `command` while it refuses before it has a plan, and returns the result of the run that had one. */
   async confirm(command: string, watcher?: Watcher): Promise<Result> {
-    const line = `${command} --yes${command.includes('--timeout') ? '' : ' --timeout=5m'}`;
+    const backup = this.keepsBackups ? '' : ' --no-backup';
+    const line = `${command}${backup} --yes${command.includes('--timeout') ? '' : ' --timeout=5m'}`;
     return waitUntil(`a plan from \`${command}\``, waitOptions, async () => {
       const result = await this.run(line, watcher);
       if (result.output.includes('Plan for pod')) return result;

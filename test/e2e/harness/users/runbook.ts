@@ -8,6 +8,7 @@ import { blocksOf } from '../../../documents/pages.ts';
 import { type Pasted, type Terminal, paste } from '../../../documents/paste.ts';
 import { kubeconfig } from '../../../testbed/kubeconfig.ts';
 import type { Scene } from '../scene.ts';
+import { ownerOf } from './owner.ts';
 
 /** Milliseconds for one script. */
 const timeout = 300_000;
@@ -65,7 +66,9 @@ export class Runbook {
 /** Pastes the commands of a section, which must succeed, with the scene's name in place of `etcd`. Returns their text. */
 export async function pasteSection(scene: Scene, page: string, section: string): Promise<string> {
   const text = commandsUnder(page, section).replaceAll('statefulset etcd', 'statefulset arc');
-  expectOutcome(await paste(text, terminalOf(scene)), 0, '');
+  const { cwd, env } = terminalOf(scene);
+  const KUBECONFIG = await ownerOf(scene.suite, scene.namespace);
+  expectOutcome(await paste(text, { cwd, env: { ...env, KUBECONFIG } }), 0, '');
   return text;
 }
 

@@ -1,10 +1,10 @@
 import { expect } from '@jest/globals';
 
 import { installPlugin } from '../../../testbed/build/plugin-bundle.ts';
-import { kubeconfig } from '../../../testbed/kubeconfig.ts';
 import { waitUntil } from '../../../testbed/wait-until.ts';
 import { shell, userEnvironment, type Variables } from '../../plugin/shell.ts';
 import type { Scene } from '../scene.ts';
+import { ownerOf } from './owner.ts';
 
 interface Screen {
   readonly commands: readonly string[];
@@ -20,7 +20,7 @@ export class ScreenUser {
 
   static async in({ suite: { bed }, namespace }: Scene): Promise<ScreenUser> {
     const folder = await installPlugin(bed.run.folder('plugin', namespace));
-    const config = bed.run.file(`reader-of-${namespace}.kubeconfig`, kubeconfig(bed.controlPlane.access, namespace));
+    const config = await ownerOf({ bed }, namespace);
     return new ScreenUser({ ...userEnvironment(bed, folder), COLUMNS: '80', KUBECONFIG: config });
   }
 

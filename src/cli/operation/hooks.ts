@@ -24,7 +24,7 @@ export function hookWarnings(pods: readonly Pod[], group: readonly Workload[]): 
 const removal = /\bmember[\s/]+remove\b|\b(?:remove-peer|peer-remove)\b|\/remove\b|(?<![a-z])DELETE\b/;
 
 /** Never quotes a whole command, which may contain a password. */
-function hooksIn(podSpec: k8s.PodSpec | undefined, server: string | undefined): readonly string[] {
+export function hooksIn(podSpec: k8s.PodSpec | undefined, server: string | undefined): readonly string[] {
   const containers = [...listAt(podSpec, 'containers'), ...listAt(podSpec, 'initContainers')];
   const own = containers.find((each) => each.name === server);
   return containers.flatMap((container) => {
