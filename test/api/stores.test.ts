@@ -15,6 +15,7 @@ describe('a new store touches only its folder, the table, the list of drivers an
     'src/api/stores.ts',
     'src/stores/drivers.ts',
     'src/cli/discover/stores.ts',
+    'src/cli/diagnosis/identity/settings.ts',
     'src/cli/diagnosis/logs/logged-cause.ts',
     'src/cli/diagnosis/network/peer-ports.ts',
     'src/cli/replace/plan/procedures.ts',

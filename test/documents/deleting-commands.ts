@@ -58,7 +58,11 @@ export const followed: readonly Followed[] = [
   { file: `${builders}/etcd.ts`, commands: [member], by: 'lostDiskByStatus' },
   { file: `${builders}/plugin/replacement.ts`, commands: ['kubectl delete pv'], by: 'replace' },
   { file: `${builders}/vault.ts`, commands: [removePeer], by: 'withIpAddresses' },
-  { file: 'docs/guides/replace-member.md', commands: ['kubectl delete statefulset'], by: 'replace' },
+  {
+    file: 'docs/guides/replace-member.md',
+    commands: ['kubectl delete statefulset', 'kubectl delete statefulset'],
+    by: 'replace',
+  },
   { file: 'docs/guides/replace-member.md', commands: [pvc, pod], by: 'keptVolume' },
   { file: 'docs/guides/replace-member.md', commands: [member, pod], by: 'lostDisk' },
   { file: 'docs/guides/replace-member.md', commands: [pvc, pod], by: 'preUpgradeJob' },

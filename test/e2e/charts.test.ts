@@ -77,7 +77,7 @@ describe('before the CRD is installed, the owner of a namespace serves a', () =>
     if (!isSelected(store) || !['etcd', 'vault', 'nats'].includes(store) || (store === 'nats' && isOlder(store)))
       continue;
     const own = `owned-${namespace}`;
-    test(`chart: ${title}`, async () => Journey.take(await User.in(site, own), chart(own), withoutOperator), timeout);
+    test(`chart: ${title}`, async () => withoutOperator(await User.in(site, own), chart(own)), timeout);
   }
 });
 

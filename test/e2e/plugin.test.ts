@@ -10,12 +10,12 @@ import { etcdWithCommonName, etcdWithHiddenTls, etcdWithoutGateway } from './plu
 import { failureDomains } from './plugin/failure-domains.ts';
 import { guideExamples } from './plugin/guide.ts';
 import { anotherContext, underFlux } from './plugin/manual-changes.ts';
-import { anonymousNats, natsWithAccounts, natsWithoutRaft, natsWithTls } from './plugin/nats.ts';
+import { anonymousNats, natsWithAccounts, natsWithoutRaft, natsWithTls, natsWithWrongRoutes } from './plugin/nats.ts';
 import { Site } from './plugin/site.ts';
 import { arc, etcdWithTls, openBao, rqlite, vault, weaviate } from './plugin/stores.ts';
 import { oneStoreInThreeSets } from './plugin/siblings.ts';
 import { User } from './plugin/user.ts';
-import { withIpAddresses } from './plugin/vault-addresses.ts';
+import { withIpAddresses, withNewIpAddresses } from './plugin/vault-addresses.ts';
 import { fromChartToReady, withoutRaftStorage } from './plugin/vault.ts';
 import { deadVoters, unreachable } from './plugin/verdicts.ts';
 
@@ -38,6 +38,7 @@ const vaultCharts: readonly Case[] = [
   ['chart: Vault', 'vault', vault],
   ['chart: Vault from its first start to Ready', 'vault-new', fromChartToReady],
   ['chart: Vault with IP addresses', 'vault-ip', withIpAddresses],
+  ['chart: Vault whose pods get new IP addresses', 'vault-moved', withNewIpAddresses],
   ['chart: Vault without Raft storage', 'vault-other', withoutRaftStorage],
 ];
 
@@ -52,6 +53,7 @@ const otherNatsCharts: readonly Case[] = [
       { scheme: 'HTTPS', clientCertificateSecretRef: { name: 'nats-tls' }, nats: { tls: 'HandshakeFirst' } },
     ),
   ],
+  ['chart: NATS whose routes name a wrong domain', 'nats-routes', natsWithWrongRoutes],
   ['chart: NATS without JetStream or clustering', 'nats-other', natsWithoutRaft],
 ];
 

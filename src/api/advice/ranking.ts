@@ -63,14 +63,26 @@ export function nextStep<Each extends Finding>(findings: readonly Each[]): NextS
     .filter(({ source }) => source !== 'Remark')
     .map((finding) => ({ finding, steps: withoutGuesses(finding) }))
     .filter(({ steps }) => steps.length > 0);
+  // A scale-up can restore quorum at once, so no step that only reads comes before it.
+  const change = candidates.find(({ steps }) =>
+    firstSteps(steps).some((each) => hasCommand(each) && each.risk !== 'Reads'),
+  );
+  const isScaleUp =
+    change?.finding.source === 'QuorumLost' &&
+    firstSteps(change.steps).some(({ command }) => command.kind === 'ScaleStatefulSet') &&
+    candidates.every(({ finding }) => finding.source !== 'Status' && finding.source !== 'Volume');
   const chosen =
+    (isScaleUp ? change : undefined) ??
     candidates.find(({ steps }) => steps.some((each) => hasCommand(each) && !isLook(each))) ??
     candidates.find(({ steps }) => steps.some(hasCommand)) ??
     candidates[0];
-  if (!chosen) return undefined;
-  const first = Math.max(chosen.steps.findIndex(hasCommand), 0);
-  const end = chosen.steps.findIndex(({ isSequel }, index) => index > first && isSequel !== true);
-  return { finding: chosen.finding, steps: chosen.steps.slice(0, end === -1 ? undefined : end) };
+  return chosen && { finding: chosen.finding, steps: firstSteps(chosen.steps) };
+}
+
+function firstSteps(steps: readonly Step[]): readonly Step[] {
+  const first = Math.max(steps.findIndex(hasCommand), 0);
+  const end = steps.findIndex(({ isSequel }, index) => index > first && isSequel !== true);
+  return steps.slice(0, end === -1 ? undefined : end);
 }
 
 /** These say that a member does not work, and nothing about why. */

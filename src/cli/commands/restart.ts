@@ -18,6 +18,7 @@ import { firstPoll } from '../operation/first-poll.ts';
 import { hookRefusal, hookWarnings } from '../operation/hooks.ts';
 import { leasesOf, requireFree } from '../operation/lease.ts';
 import { stalledChange } from '../operation/operator-facts.ts';
+import { oldCredentialsRefusal } from '../restart/old-credentials.ts';
 import { describeDone, prepareRestart, refusalFor } from '../restart/prepare.ts';
 import { lostMember } from '../restart/rejoin.ts';
 import { Restarter } from '../restart/restarter.ts';
@@ -103,6 +104,8 @@ async function planAndRun(
   for (const note of requested.notes) warn(note);
   if (!output && order.length > 0) terminal.print(planTable(report.plan));
   if (next.kind === 'refused' && next.isAcceptable !== true) throw refusalFor(next, plan, poll.cluster);
+  const endless = next.kind === 'waiting' && oldCredentialsRefusal(store.inspectionAt(poll));
+  if (endless) throw endless;
   for (const each of warnings) warn(each);
   for (const each of streamWarnings(selection.selected, poll.cluster.context)) warn(each);
   const hooks = hookWarnings(selection.pods, inspection.discovered.group);

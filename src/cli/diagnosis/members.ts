@@ -10,6 +10,7 @@ import type { ClusterAssessment } from '../../membership/assess/assess.ts';
 import { dataPolicyOf } from '../../membership/data/policies.ts';
 import { explain } from '../../membership/diagnose/advice/explain.ts';
 import { desiredPodsOf, inRange, podName } from '../../membership/model/observation.ts';
+import { lacksPvc } from '../../membership/plan/disruption/rollout/controller-checks.ts';
 import { memberTarget } from '../../membership/state/target.ts';
 import type { MemberRow } from '../../membership/status/status.ts';
 import type { Snapshot } from '../kube/snapshot.ts';
@@ -126,17 +127,20 @@ function isPodOutdated(name: string, { sets, pods }: Snapshot): boolean | undefi
 
 /** One for each StatefulSet with outdated pods, which need not be members. */
 export function outdatedFindings(snapshot: Snapshot): readonly Finding[] {
-  return [...snapshot.sets.values()].flatMap(({ name: set, strategy }) => {
+  return [...snapshot.sets.values()].flatMap((statefulSet) => {
+    const { name: set, strategy } = statefulSet;
     const pods = [...snapshot.pods.values()].filter(
       ({ name, ownerName }) => ownerName === set && isPodOutdated(name, snapshot),
     );
     if (pods.length === 0) return [];
     const names = pods.map(({ name }) => name);
+    const isStuck = pods.some((pod) => lacksPvc(pod, statefulSet));
+    const why = strategy === 'OnDelete' ? 'With OnDelete' : 'They lack a new PVC, so without the disruption guard';
     const restart = step(
       { kind: 'RestartOutdated', namespace: snapshot.namespace, statefulSet: set },
-      { lead: 'With OnDelete they stay until you run:', form: 'bare', tail: '' },
+      { lead: `${why} they stay until you run:`, form: 'bare', tail: '' },
     );
-    const message = sentences(`Outdated: ${names.join(', ')}.`, strategy === 'OnDelete' && restart);
+    const message = sentences(`Outdated: ${names.join(', ')}.`, (strategy === 'OnDelete' || isStuck) && restart);
     return found('Remark', 'PodsOutdated', message, ...names);
   });
 }

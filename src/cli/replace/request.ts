@@ -17,6 +17,12 @@ export interface Request {
   readonly noBackup?: boolean;
 }
 
+/** Each flag accepts one risk. */
+export interface NeededFlag {
+  readonly flag: '--accept-data-loss' | '--no-backup' | '--others-have-data' | '--script-joins' | '--volume-fits';
+  readonly reason: string;
+}
+
 /** The command for this request, with more flags. */
 export function requestStep(namespace: string, request: Request, wording: Wording, more: readonly string[] = []): Step {
   const { store, pods, scriptJoins, othersHaveData, volumeFits, noBackup } = request;

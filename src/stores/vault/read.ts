@@ -173,7 +173,7 @@ const unlistedStandby = 'The active node does not list this standby';
 /** Vault reports such a standby as healthy, but sends its log to the old address. */
 const movedStandby =
   'The active node does not list this standby. If its IP address has changed, it no longer receives the Raft log ' +
-  '(docs/stores/vault.md#members-with-ip-addresses)';
+  '(docs/runbooks/recover-identity.md#vault)';
 
 /** `GET /v1/sys/ha-status`: what each node reported about itself to the active node. */
 const haStatusSchema = z.object({

@@ -35,7 +35,7 @@ test('the newest warning of a StatefulSet says why its pod is missing', async ()
 
 test('the warning of a pod says why it has not started', async () => {
   const events = [warning('db-0', 'FailedMount', 'secret "tls" not found')];
-  expect(await causesOf('pending', events)).toEqual([expect.stringMatching(/^db-0: .* secret .* not found\.$/)]);
+  expect(await causesOf('pending', events)).toEqual([expect.stringMatching(/^db-0: .* secret "tls" not found\.$/)]);
 });
 
 test.each([

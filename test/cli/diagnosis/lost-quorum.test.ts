@@ -1,7 +1,11 @@
 import { expect, test } from '@jest/globals';
 
+import { status } from '../../../src/cli/commands/status.ts';
 import { screenText } from '../../../src/cli/report/screen.ts';
+import { statefulSets } from '../../../src/kube/resource.ts';
 import { BrokenStore } from '../fakes/broken-store.ts';
+import { etcdContainer, fakeCluster } from '../fakes/fake-cluster.ts';
+import { crashed, etcd, iso, printed, storeWith } from '../logs/printed.ts';
 import { screen } from '../report/screen.ts';
 
 test.each([
@@ -18,4 +22,42 @@ test.each([
     `kubectl scale statefulset/milvus-etcd -n db --replicas=${from}`,
   ]);
   expect(/^MEMBER /m.test(written.out)).toBe(table === 'with');
+});
+
+test.each(['StatefulSet', 'RaftCluster'] as const)(
+  'after 5→3 and a crash, the screen of a %s has the scale-up',
+  async (kind) => {
+    const fatal = {
+      level: 'fatal',
+      msg: 'cannot access data directory',
+      error: 'open /data/.touch: input/output error',
+    };
+    const recording = { ...etcd('killed'), exitCode: 1, log: `${iso(etcd('killed').end)} ${JSON.stringify(fatal)}\n` };
+    const store = storeWith(recording, 0, 5);
+    store.world.set('etcd', { isParallel: true }).scale('etcd', 3).leader(undefined);
+    for (const pod of store.pods) store.world.pvcs.set(`data-${pod}`, { createdAt: 0 });
+    store.stop('etcd-2', crashed(recording));
+    const shown = (await printed(store, kind, recording)).screen;
+    expect(shown).toMatch(/At least 1 of etcd-2, etcd-3, etcd-4 must.*Repair etcd-2.*kubectl scale .* --replicas=5/);
+    expect(shown.includes('kubectl get pvc')).toBe(kind === 'StatefulSet');
+  },
+);
+
+test.each([
+  [300, 'OrderedReady', true],
+  [5, 'OrderedReady', false],
+  [300, 'Parallel', false],
+])('a first pod that is silent for %d s under %s is blamed on the policy: %s', async (seconds, policy, isBlamed) => {
+  const startedAt = iso(Date.now() - 1000 * seconds);
+  const containerStatuses = [{ name: 'etcd', state: { running: { startedAt } } }];
+  const conditions = [{ type: 'Ready', status: 'False' }];
+  const { session, written } = await fakeCluster({
+    containers: [etcdContainer],
+    pods: [() => [504, '']],
+    podStatuses: { 0: { phase: 'Running', podIP: '127.0.0.1', conditions, containerStatuses } },
+  });
+  const [set] = await session.api.list(statefulSets, {});
+  Object.assign(set?.spec ?? {}, { replicas: 3, podManagementPolicy: policy });
+  await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
+  expect(written.out.includes('podManagementPolicy: OrderedReady')).toBe(isBlamed);
 });

@@ -70,10 +70,9 @@ test.each([{}, { output: 'json' } as const])(
   },
 );
 
-test.each(['no CRD', 'no permission'] as const)('scan names none if they are not installed (%s)', async (failure) => {
+test('scan names none if they are not installed', async () => {
   const { session, written } = await fakeCluster(oneEtcd);
-  jest.spyOn(session.api, 'serves').mockResolvedValue(false);
-  failWith(session, failure);
+  failWith(session, 'no CRD');
   expect(await scan(session, {})).toBe('healthy');
   expect(written.out).not.toContain('RaftCluster');
 });

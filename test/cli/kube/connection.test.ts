@@ -5,6 +5,7 @@ import * as fc from 'fast-check';
 import { Api } from '../../../src/cli/kube/api.ts';
 import { addConnectionFlags, parseRequestTimeout } from '../../../src/cli/kube/connection-flags.ts';
 import { portForwarder } from '../../../src/cli/kube/port-forward.ts';
+import { raftClusters } from '../../../src/controller/cache/resource.ts';
 import { pods } from '../../../src/kube/resource.ts';
 import { createClock } from '../../../src/ports/clock.ts';
 import { pod } from '../../kube/fake-api-server.ts';
@@ -106,4 +107,14 @@ test.each([
   const uid = { ...key, uid: 'uid' };
   for (const write of [() => api.patch(pods, key, {}), () => api.delete(pods, uid), () => api.evict(uid)])
     await expect(write()).rejects.toThrow(expected);
+});
+
+test('a denied RaftCluster does not exist if the API server does not serve its group', async () => {
+  expect(await connect([403, 404]).api.find(raftClusters, key)).toBeUndefined();
+  await expect(connect([403, 404]).api.list(raftClusters, {})).rejects.toMatchObject({ code: 'unknownKind' });
+});
+
+test.each([200, 403, 500])('a denied RaftCluster may exist if its group responds with %d', async (status) => {
+  await expect(connect([403, status]).api.find(raftClusters, key)).rejects.toThrow('Missing permission: get');
+  await expect(connect([403, status]).api.list(raftClusters, {})).rejects.toThrow('Missing permission: list');
 });

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 
 import { excerptOf } from '../../../src/cli/diagnosis/logs/excerpt.ts';
-import { fitToShow } from '../../../src/cli/diagnosis/logs/masking.ts';
+import { fitToShow } from '../../../src/cli/diagnosis/masking.ts';
 
 const seeded = { seed: 1, numRuns: 300 };
 const end = Date.parse('2027-01-01T12:00:00Z');

@@ -61,7 +61,31 @@ describe.each(['StatefulSet', 'RaftCluster'] as const)('in a %s', (kind) => {
 test('a pod that runs and does not respond has its errors quoted', async () => {
   const error = 'tls: failed to verify certificate: x509: certificate is valid for etcd, not etcd-2';
   const recording = logging(undefined, ...[1, 2].map(() => ({ level: 'warn', msg: 'rejected connection', error })));
-  expect((await printed(storeWith(recording), 'StatefulSet', recording)).screen).toContain(error);
+  const logOf = (pod: string) => (pod === 'etcd-2' ? recording.log : '');
+  expect((await printed(storeWith(recording), 'StatefulSet', recording, logOf)).screen).toContain(error);
+});
+
+test.each([undefined, 1])('an error that a healthy peer logs too is left out (exit code %s)', async (exitCode) => {
+  const harmless = { level: 'error', msg: 'failed to update storage version' };
+  const own = { level: 'warn', msg: 'rejected connection' };
+  const recording = logging(exitCode, harmless, own, own);
+  const logOf = (pod: string) => (pod === 'etcd-2' ? recording : logging(undefined, harmless)).log;
+  const { all, requests } = await printed(storeWith(recording), 'StatefulSet', recording, logOf);
+  expect([all.includes(own.msg), all.includes(harmless.msg)]).toEqual([true, false]);
+  // An error at each start is no longer among the last lines of a pod that has run for long.
+  expect(requests.filter(({ tailLines }) => tailLines === undefined)).toHaveLength(2);
+});
+
+test("a kubelet's error is not taken for an empty log", async () => {
+  const { all } = await printed(storeWith(denied), 'StatefulSet', denied, () => 'unable to retrieve container logs');
+  expect(all).toMatch(/^(?![^]*is empty)[^]*Could not read the log: unable to retrieve container logs/);
+});
+
+test('a line that cannot be masked is left to a command', async () => {
+  const trace = `${iso(crash.end)} + vault login swordfish\n`;
+  const { all, screen } = await printed(storeWith(denied), 'StatefulSet', denied, () => trace);
+  expect(all).not.toContain('swordfish');
+  expect(screen).toMatch(/may show a credential.*kubectl logs/);
 });
 
 test('the survivor of a majority is not quoted', async () => {

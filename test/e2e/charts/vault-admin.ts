@@ -50,6 +50,16 @@ export class VaultAdmin {
     expect(await this.succeed(stderr.slice(stderr.indexOf('\n# ')))).toContain('raftcluster.dev/vault created');
   }
 
+  /** For a user without an operator. Returns the flag that names a renewable token. */
+  async tokenFlag(): Promise<string> {
+    const { auth } = await this.node.call<{ auth: { client_token: string } }>('POST', 'auth/token/create', {
+      period: '24h',
+    });
+    const stringData = { token: auth.client_token };
+    await this.#user.apply([{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'vault-token' }, stringData }]);
+    return '--token-secret=vault-token';
+  }
+
   /** Runs a line with the root token in `VAULT_TOKEN`, and returns its standard output. */
   async succeed(line: string): Promise<string> {
     const result = await this.#user.run(line, { ...this.#user.asOwner, VAULT_TOKEN: this.#token });

@@ -38,10 +38,7 @@ export function vaultChart(): Chart {
       return '--token-secret=vault-operator';
     },
     withoutOperator: {
-      credentials: async () => {
-        await admin.succeed('kubectl create secret generic vault-token --from-literal=token="$VAULT_TOKEN"');
-        return '--token-secret=vault-token';
-      },
+      credentials: async () => admin.tokenFlag(),
       replace: async (journey, command) => {
         await journey.succeed(`${command} --no-wait`);
         await admin.join('vault-1');

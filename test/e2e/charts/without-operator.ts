@@ -2,14 +2,24 @@ import { expect } from '@jest/globals';
 
 import { waitUntil } from '../../testbed/wait-until.ts';
 import { expectSafe } from '../harness/invariants/unsafe.ts';
-import type { Journey } from './journey.ts';
+import { Provisioner } from '../harness/setup/provisioner.ts';
+import type { User } from '../plugin/user.ts';
+import type { Chart } from './chart.ts';
+import { Journey } from './journey.ts';
 
 const waitOptions = { timeout: 180_000, interval: 1000 };
 
 /** Every command that applies to a cluster without the CRD, as the owner of the namespace. */
-export async function withoutOperator(journey: Journey): Promise<void> {
+export async function withoutOperator(user: User, chart: Chart): Promise<void> {
+  const provisioner = new Provisioner(user.site.bed.kube, user.namespace);
+  await Journey.take(user, chart, runEveryCommand).finally(async () => provisioner.end());
+}
+
+async function runEveryCommand(journey: Journey): Promise<void> {
   const { name, voters, data, withoutOperator: own } = journey.chart;
   await waitUntil('a write', waitOptions, async () => data?.write(journey, 'before-restart').then(() => true));
+  const path = `/apis/raftcluster.dev/v1alpha1/namespaces/${journey.user.namespace}/raftclusters`;
+  expect((await journey.run(`kubectl get --raw ${path}`)).stderr).toContain('Forbidden');
   const store = `sts/${name} ${(await own?.credentials?.()) ?? ''}`;
   const whole = new RegExp(`Healthy[^]*Voters ${voters.length}, live ${voters.length},`);
   await journey.until(`kubectl raft status ${store}`, whole);

@@ -17,6 +17,7 @@ import { selectedServers } from './run/store-versions.ts';
 import type { SceneResult } from './run/summary.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
+const userRoles = `${root}/config/rbac/user-roles.yaml`;
 
 /** The ServiceAccount to which `config/rbac` grants permissions. */
 export const operatorAccount = { namespace: 'raftcluster-system', name: 'raftcluster-operator' } as const;
@@ -58,6 +59,8 @@ export class Suite {
       copyFileSync(await operatorBundle(), bundle);
       await expectKubernetesVersion(bed);
       await kubectl(bed, ['apply', '-k', `${root}/config/rbac`]);
+      // A cluster without the CRD gives its users no rights on RaftClusters either.
+      await kubectl(bed, ['delete', '-f', userRoles]);
       const kubeconfig = await bed.operatorKubeconfig(operatorAccount.namespace, operatorAccount.name);
       return new Suite(bed, bundle, kubeconfig);
     } catch (error) {
@@ -107,7 +110,7 @@ export class Suite {
   }
 
   async #installCrds(): Promise<void> {
-    await this.kubectl(['apply', '--server-side', '-f', `${root}/config/rbac/user-roles.yaml`]);
+    await this.kubectl(['apply', '-f', userRoles]);
     await this.kubectl(['apply', '--server-side', '-k', `${root}/crds`]);
     await raftClustersServed(this.bed);
     this.histories.start();

@@ -1,7 +1,9 @@
 /** The plugin on real NATS servers. Every scene reads its streams back when it ends. */
 import { expect } from '@jest/globals';
 
+import type { Manifest } from '../../testbed/kube-object.ts';
 import { NATS_SECRETS } from '../../testbed/nats-accounts.ts';
+import { natsChart } from '../../testbed/nats-chart.ts';
 import { NATS_TLS, natsCluster } from '../../testbed/nats-cluster.ts';
 import { asNats } from '../harness/stores/nats-store.ts';
 import type { NatsStore } from '../harness/stores/nats-store.ts';
@@ -153,4 +155,15 @@ export async function natsWithoutRaft(user: User): Promise<void> {
     code: 1,
     stderr: expect.stringContaining('no quorum to protect'),
   });
+}
+
+export async function natsWithWrongRoutes(user: User): Promise<void> {
+  const manifests = JSON.stringify(natsChart(user.namespace, { replicas: 3 }));
+  const wrong = `nats-headless.${user.namespace}.svc.cluster.invalid`;
+  await user.apply(JSON.parse(manifests.replaceAll('nats-headless:6222', `${wrong}:6222`)) as Manifest[]);
+  const error = new RegExp(`^.*\\n.*The log of nats-\\d show.*${wrong}`);
+  await user.until('kubectl raft status sts/nats', error);
+  // The pods have to run for a while before their wait counts as a lost peer.
+  expect((await user.until('kubectl raft status sts/nats -o wide', 'cannot reach any peer')).code).not.toBe(0);
+  await user.until('kubectl raft status sts/nats', error);
 }

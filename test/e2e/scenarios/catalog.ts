@@ -90,6 +90,7 @@ export { orderedReady } from './etcd-ordered-ready.ts';
 export { otherKeys } from './etcd-other-keys.ts';
 export { peerTls } from './etcd-peer-tls.ts';
 export { natsDirectoryDeleted, natsSetDeleted, scaledToOne } from './default-screen.ts';
+export { etcdOnNewIps, natsAllRenamed, natsRenamed } from './changed-identities.ts';
 export { recoverEtcd, recoverEtcdAlone, twinCluster } from './etcd-recovery.ts';
 export { retiredSet } from './etcd-retired-set.ts';
 export { secured } from './etcd-secured.ts';

@@ -68,7 +68,7 @@ export const twinCluster = scenario(
     const health = raft.history.slice(position).flatMap(({ object }) => object.status?.conditions ?? []);
     expect(health.filter(({ reason }) => reason === 'Healthy')).toEqual([]);
 
-    const runbook = await runbookFor(scene, "survivors=arc-0 lost='arc-1 arc-2'", raft);
+    const runbook = await etcdRunbook(scene, "survivors=arc-0 lost='arc-1 arc-2'", raft);
     user.note(await runbook.follow(1, 2, 3, 4, 5), page);
     await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
     expect(raft.status.dataCheck).toBeUndefined();
@@ -112,7 +112,7 @@ export const recoverEtcd = scenario(
       scene.suite.bed.agent.release(store.pod('arc-2'));
       await expectEveryGuard(scene, raft, 'arc-2');
 
-      const runbook = await runbookFor(scene, "survivors=arc-2 lost='arc-0 arc-1'", raft);
+      const runbook = await etcdRunbook(scene, "survivors=arc-2 lost='arc-0 arc-1'", raft);
       user.note(await followWithFailures(scene, runbook), page);
       await raft.settledAs({ voters: ids(3), tolerance: 1 }, store);
       await expectEveryGuard(scene, raft, 'arc-2');
@@ -134,7 +134,7 @@ export const recoverEtcdAlone = scenario('recovery: the runbook works without an
     await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
     await reader.read('sts/arc', /Quorum is lost\..*Only a minority.*recover from arc-0/);
 
-    const runbook = await runbookFor(scene, "survivors=arc-0 lost='arc-1 arc-2'");
+    const runbook = await etcdRunbook(scene, "survivors=arc-0 lost='arc-1 arc-2'");
     await runbook.follow(1, 2, 3, 4, 5);
     await reader.read('sts/arc', /Healthy\./);
     await user.expectNoLoss(3);
@@ -154,7 +154,7 @@ async function loseMajority(scene: Scene, store: Store, raft: RaftCluster): Prom
   await store.scaleTo(1);
   await raft.conditionIs('QuorumHealthy', {
     reason: 'QuorumLost',
-    message: /still have their data, so run: kubectl scale/,
+    message: /still have their data, so run `kubectl scale/,
   });
   await expectFinding(scene, /Cannot determine [^]* Only if they do, run:\n +kubectl scale/);
   await runAsUser(scene, 'kubectl delete pvc data-arc-1 data-arc-2');
@@ -179,7 +179,7 @@ async function bootstrap(scene: Scene): Promise<void> {
   await runAsUser(scene, command.replace('etcd-$n', 'arc-$n'));
 }
 
-async function runbookFor(scene: Scene, members: string, raft?: RaftCluster): Promise<Runbook> {
+export async function etcdRunbook(scene: Scene, members: string, raft?: RaftCluster): Promise<Runbook> {
   const settings = `raft=${raft ? 'arc' : ''} statefulset=arc ${members} peer_url=http://POD.arc.${scene.namespace}.svc.cluster.local:2380`;
   raft?.changedByOthers();
   return new Runbook(scene, page, settings, [await buildEtcdutl(() => undefined)]);

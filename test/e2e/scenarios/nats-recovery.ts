@@ -15,7 +15,7 @@ export const recoverNats = onNats('2.15', 'manual: recover from one of three ser
   await loseMajority(scene, store);
   await raft.conditionIs('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
 
-  const runbook = await runbookFor(scene, store, "raft=arc lost='arc-1 arc-2'");
+  const runbook = await natsRunbook(scene, store, "raft=arc lost='arc-1 arc-2'");
   await runbook.failAt(1, 'nats');
   await runbook.expectRefused(2);
   await runbook.follow(1, 2, 3);
@@ -29,9 +29,9 @@ export const recoverNatsAlone = onNats('2.15', 'manual: recover without an opera
   await loseMajority(scene, store);
   await user.read('sts/arc', /Quorum is lost\./);
 
-  const mistyped = await runbookFor(scene, store, "raft= lost='arc-1 nats-2'");
+  const mistyped = await natsRunbook(scene, store, "raft= lost='arc-1 nats-2'");
   await mistyped.expectFailure(1, 'The meta group has no member nats-2.');
-  const runbook = await runbookFor(scene, store, "raft= lost='arc-1 arc-2'");
+  const runbook = await natsRunbook(scene, store, "raft= lost='arc-1 arc-2'");
   await runbook.follow(1, 2, 3);
   await store.everyNodeLists(['arc-0']);
   await user.read('sts/arc', /Voters 1, live 1/);
@@ -55,7 +55,7 @@ async function loseMajority(scene: Scene, store: NatsStore): Promise<void> {
   scene.removesByHand('arc-1', 'arc-2');
 }
 
-async function runbookFor(scene: Scene, store: NatsStore, names: string): Promise<Runbook> {
+export async function natsRunbook(scene: Scene, store: NatsStore, names: string): Promise<Runbook> {
   const settings = `export survivors=arc-0 ${names}; ${store.cliTarget('arc-0')}`;
   return new Runbook(scene, 'docs/runbooks/recover-nats.md', settings, [await buildNatsCli(() => undefined)]);
 }

@@ -202,3 +202,8 @@ describe('a pod of a StatefulSet without members', () => {
     expect(verdict(world)).toBe('Unknown NotClustered');
   });
 });
+
+test('a missing pod is judged by its own StatefulSet', () => {
+  const world = arc().missing('other').set('read', { replicas: 1 }).pod('read-0', 'absent');
+  expect([verdict(world), verdict(world.after(2 * minute))]).toEqual([joining, 'False MemberMissing']);
+});

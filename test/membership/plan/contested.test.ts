@@ -82,7 +82,7 @@ test('if the release breaks quorum, the advice is that for any lost quorum', () 
   expect(scaled).toMatchObject({
     reason: 'ScalingOverruled',
     message: expect.stringMatching(
-      /does not revert this\. Quorum is lost: 3 of 7 voters respond .* kubectl scale statefulset\/arc .*--replicas=/,
+      /does not revert this\. Quorum is lost: 3 of 7 voters respond .*`kubectl scale statefulset\/arc .*--replicas=/,
     ),
   });
 });

@@ -56,7 +56,9 @@ describe.each([
       expect(text).toMatch(/^False QuorumLost: /);
       expect(text).toContain(`Not running: arc-1 (${reason}), arc-2 (${reason}).`);
       expect(/`(.*?)`/.exec(text)?.[1]).toBe(command);
-      expect(text).not.toMatch(/recover from|backup|kubectl (delete|scale)|unreachable error/);
+      expect(text).not.toMatch(
+        /(?<!Only if too few can return, )recover from|backup|kubectl (delete|scale)|unreachable error/,
+      );
     },
   );
 
@@ -178,9 +180,10 @@ describe('a majority that hangs', () => {
     for (const pod of ['arc-1', 'arc-2']) world.pvcs.set(`backup-${pod}`, { createdAt: 0 });
     for (const pod of affected) world.pod(pod, { ready: false, ...facts });
     expect(/kubectl delete pod (.*?) -n db/.exec(ready(world))?.[1]).toBe(deleted);
-    expect(world.status.findings?.[0]?.steps?.map(({ kind }) => kind)).toEqual(
-      deleted === undefined ? ['ShowLog'] : ['DeletePods', 'ShowLog'],
-    );
+    expect(world.status.findings?.[0]?.steps?.map(({ kind }) => kind)).toEqual([
+      ...(deleted === undefined ? ['ShowLog'] : ['DeletePods', 'ShowLog']),
+      'RecoverData',
+    ]);
   });
 
   test('proves nothing if no voter responds', () =>

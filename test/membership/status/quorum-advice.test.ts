@@ -4,6 +4,7 @@ import { pvcsOfVoters } from '../../../src/membership/assess/storage.ts';
 import type { PvcFacts } from '../../../src/membership/model/storage.ts';
 import { cluster } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
+import { replicated } from '../replicated.ts';
 
 const lostAt = Date.parse('2027-01-31T12:00:10Z');
 const [old, recent] = [{ createdAt: 0 }, { createdAt: lostAt + 5000 }];
@@ -25,12 +26,12 @@ describe('the case of a lost quorum', () => {
   const minority =
     /Only a minority .* PVCs of arc-1, arc-2 were deleted or replaced\. Do not scale up .* recover from arc-0 /;
   const undetermined =
-    /Cannot determine .* volumes of arc-1, arc-2 predate the loss .* Only if they do, run: kubectl scale/;
+    /Cannot determine .* volumes of arc-1, arc-2 predate the loss .* Only if they do, run `kubectl scale/;
 
   test.each<[string, readonly PvcFacts[], RegExp]>([
-    ['older PVCs', [old, old, old], /Enough voters still have their data, so run: kubectl scale .* --replicas=3$/],
-    ['no empty pod is started needlessly', [old, old, 'absent'], /so run: kubectl scale .* --replicas=2$/],
-    ['an empty pod on the way', [old, 'absent', old], /first make sure that arc-1 cannot start a new cluster .*=3$/],
+    ['older PVCs', [old, old, old], /Enough voters still have their data, so run `kubectl scale .* --replicas=3`/],
+    ['no empty pod is started needlessly', [old, old, 'absent'], /so run `kubectl scale .* --replicas=2`/],
+    ['an empty pod on the way', [old, 'absent', old], /first make sure that arc-1 cannot start a new cluster .*=3`/],
     ['deleted PVCs', [old, 'absent', 'absent'], minority],
     ['newer PVCs', [old, recent, recent], minority],
     ['unreadable PVCs', [old, 'unreadable', 'unreadable'], undetermined],
@@ -172,7 +173,7 @@ describe('a lost quorum with volumes of unknown age', () => {
     [
       '3→1 at once: scaled back, it returns',
       () => cluster().set('arc', { replicas: 1 }).voters(3).leader(undefined),
-      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. … run: kubectl scale statefulset/arc -n db --replicas=3',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, arc-2. At least 1 of them must come back. … run `kubectl scale statefulset/arc -n db --replicas=3`.',
     ],
     [
       'the pods of two sets',
@@ -183,7 +184,7 @@ describe('a lost quorum with volumes of unknown age', () => {
           .voters(2)
           .voters(1, 'reader')
           .leader(undefined),
-      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, reader-0. At least 1 of them must come back. … run: kubectl scale statefulset/arc -n db --replicas=2; kubectl scale statefulset/reader -n db --replicas=1',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, reader-0. At least 1 of them must come back. … run `kubectl scale statefulset/arc -n db --replicas=2`. Also run `kubectl scale statefulset/reader -n db --replicas=1`.',
     ],
     [
       'scaling cannot restore unmanaged voters',
@@ -203,13 +204,67 @@ describe('a lost quorum with volumes of unknown age', () => {
     [
       'a voter outside the StatefulSets is named too',
       () => cluster().set('arc', { replicas: 2 }).voters(2).pod('arc-1', 'absent').member('x').leader(undefined),
-      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, x. At least 1 of them must come back. … bring back the pods of arc-1, x.',
+      'Quorum is lost: 1 of 3 voters respond (quorum: 2). Missing: arc-1, x. At least 1 of arc-1, x must come back. … bring back the pods of arc-1, x.',
     ],
   ])('%s', (_, given, expected) => {
     const world = given();
     const { conditions } = world.reconcile().status;
     const found = conditions?.find(({ type }) => type === 'QuorumHealthy')?.message;
     if (expected === undefined) expect(found).not.toContain('kubectl scale');
-    else expect(found?.replace(/Cannot determine .* Only if they do, /, '… ')).toBe(expected);
+    else
+      expect(
+        found?.replace(/Cannot determine .* Only if they do, /, '… ').split(' Only if too few can return')[0],
+      ).toBe(expected);
   });
+});
+
+describe('after 5→3, with survivors that stay down', () => {
+  const crashing = { problem: 'CrashLoopBackOff', stopped: 'all', ready: false } as const;
+
+  /** `pvcs` are those of the two pods that were scaled away. */
+  function waysWith(pvcs: readonly PvcFacts[], down = ['arc-2'], isParallel = true): string {
+    const world = cluster()
+      .set('arc', { replicas: 5, claims: ['data'], isParallel })
+      .voters(5);
+    world.reconcile();
+    world.after(10_000).scale('arc', 3).leader(undefined);
+    for (const pod of down)
+      world.pod(pod, crashing).responds(pod, { kind: 'failed', failure: 'unreachable', message: 'refused' });
+    world.reconcile();
+    [old, old, old, ...pvcs].forEach((pvc, ordinal) => world.pvcs.set(`data-arc-${ordinal}`, pvc));
+    const { steps = [] } = world.after(60_000).reconcile().status.findings?.[0] ?? {};
+    return steps.map(({ kind, replicas = '' }) => `${kind}${replicas}`).join(' ');
+  }
+
+  test.each<[string, readonly PvcFacts[], string]>([
+    ['old volumes', [old, old], 'BringBackPods ScaleStatefulSet5 '],
+    ['a deleted last volume', [old, 'absent'], 'BringBackPods ScaleStatefulSet4 '],
+    ['a last volume of unknown age', [old, 'unreadable'], 'BringBackPods ScaleStatefulSet4 '],
+    ['volumes of unknown age', ['unreadable', 'unreadable'], 'BringBackPods ListPvcs ScaleStatefulSet5 '],
+    ['an empty pod on the way', ['absent', old], ''],
+    ['newer volumes', [recent, recent], ''],
+  ])('every safe way back is given: %s', (_, pvcs, scaleUp) => {
+    expect(waysWith(pvcs)).toBe(`${scaleUp}ShowPreviousLog RecoverData`);
+  });
+
+  test('the repair comes first if OrderedReady would create no pod', () => {
+    expect(waysWith([old, old], ['arc-2'], false)).toBe(
+      'ShowPreviousLog ScaleStatefulSet5 RecreateAsParallel RecoverData',
+    );
+  });
+
+  test('no scale-up is advised that is too small', () => {
+    expect(waysWith([old, 'absent'], ['arc-1', 'arc-2'])).not.toContain('Scale');
+  });
+});
+
+test('a scale-up that is not enough names the pods that must return too', () => {
+  const world = cluster().set('arc', { replicas: 4 }).voters(5).leader(undefined);
+  for (const pod of ['arc-1', 'arc-2', 'arc-3']) world.pod(pod, 'absent');
+  expect(adviceIn(world)).toMatch(/At least 2 of .*--replicas=5`\. Also bring back 1 of arc-1, arc-2, arc-3\./);
+});
+
+test('no revert is advised for a renamed server that holds replicas', () => {
+  const world = replicated(cluster().set('arc', { replicas: 2 }).voters(2)).responds('arc-1', { name: 'eu-arc-1' });
+  expect(adviceIn(world)).toMatch(/^(?!.*revert).*recover-identity\.md/);
 });

@@ -16,8 +16,15 @@ export const reportCauses = {
   },
   PodIpsChanged: {
     meaning: 'The members know each other by pod IPs, and the pods may have new ones.',
-    remedy:
-      'Advertise DNS names, and give every member the new addresses (docs/stores/vault.md#members-with-ip-addresses).',
+    remedy: 'Advertise DNS names, and give every member the new addresses (docs/runbooks/recover-identity.md).',
+  },
+  AddressChanged: {
+    meaning: 'The store lists a member at an address that its pod no longer has.',
+    remedy: 'Give the member its new address (docs/runbooks/recover-identity.md).',
+  },
+  MemberRenamed: {
+    meaning: 'A pod runs under a new name, and the store still counts the member with the old one.',
+    remedy: 'Restart no other pod, and follow docs/runbooks/recover-identity.md.',
   },
   PodDown: {
     meaning: 'A pod is missing, is not running, or its container exits.',

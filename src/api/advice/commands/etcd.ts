@@ -1,5 +1,5 @@
 import { sh } from '../../shell.ts';
-import { stored } from './builder.ts';
+import { local, stored } from './builder.ts';
 import { named } from './names.ts';
 
 /** Steps that a user takes with etcd's own client. */
@@ -12,5 +12,9 @@ export const etcdCommands = {
     ({ member, values: peerUrls }) => sh`etcdctl member add ${member} --learner --peer-urls=${peerUrls.join(',')}`,
   ),
   PromoteEtcdLearner: stored('Changes', named('member'), ({ member }) => sh`etcdctl member promote ${member}`),
+  UpdateEtcdMember: local<{ readonly member: string; readonly peerUrl: string }>(
+    'Changes',
+    ({ member, peerUrl }) => sh`etcdctl member update ${member} --peer-urls=${peerUrl}`,
+  ),
   DisarmEtcdAlarms: stored('Changes', named('namespace'), () => 'etcdctl alarm disarm'),
 } as const;

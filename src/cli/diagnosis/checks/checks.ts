@@ -1,6 +1,7 @@
 import { deletionGuardOf } from '../../check/deletion-guard.ts';
 import { checkDeadMembers } from '../dead-members.ts';
 import { checkDeletingPvcs } from '../deleting-pvcs.ts';
+import { checkIdentities } from '../identity/identity.ts';
 import { checkEvents } from './events.ts';
 import { checkLogs } from '../logs/logs.ts';
 import { checkLostVolumes } from './lost-volumes.ts';
@@ -24,6 +25,7 @@ export interface DiagnosisCheck {
 export const diagnosisChecks: readonly DiagnosisCheck[] = [
   { run: checkOfflineStreams, onlyExplains: true },
   { run: checkSetup },
+  { run: checkIdentities },
   { run: checkLostVolumes },
   { run: checkEvents, onlyExplains: true },
   { run: checkLogs, onlyExplains: true },

@@ -7,7 +7,7 @@ import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import { parseTime } from '../../../ports/wall-time.ts';
 import { Api, Forbidden, textAt } from '../../kube/api.ts';
 import { found, merged } from '../findings.ts';
-import { fitToShow } from '../logs/masking.ts';
+import { fitToShow } from '../masking.ts';
 import { podFailures } from '../pod-failure.ts';
 import { isHealthy } from '../report.ts';
 import type { DraftReport } from '../report.ts';

@@ -33,8 +33,8 @@ const maxAfterExit = 8;
 /** Milliseconds. A server repeats an error that lasts within this time. */
 const recent = 120_000;
 
-/** The newest lines of the highest level, or else the last line. Undefined for an empty log. */
-export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
+/** The newest lines of the highest level, or else the last line. Undefined if only `isNoise` is left. */
+export function excerptOf({ log, end, exitCode }: Run, isNoise = (_: ExcerptLine) => false): Excerpt | undefined {
   const all = withContinuations(linesOf(log));
   const last = all.at(-1);
   if (!last) return undefined;
@@ -51,14 +51,15 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   // A server warns once about its settings, and repeatedly about what it cannot do.
   const isHarmless = (line: ExcerptLine) =>
     levelOf(line) === 'warning' && !hasExited && counts.get(linePatternOf(line.words))?.length === 1;
-  const problems = all.filter((line) => levelOf(line) !== 'info' && !isHarmless(line));
+  const problems = all.filter((line) => levelOf(line) !== 'info' && !isHarmless(line) && !isNoise(line));
   const current = problems.filter(({ time }) => time >= end - recent);
   const candidates = current.length > 0 ? current : problems.filter((line) => levelOf(line) !== 'warning');
   const level = (['fatal', 'error', 'warning'] as const).find((each) =>
     candidates.some((line) => levelOf(line) === each),
   );
   // What a process prints past its logger, just before it exits, says more than a warning.
-  const isLastWord = hasExited && last.level === undefined && level === 'warning';
+  const isLastWord = hasExited && last.level === undefined && level === 'warning' && !isNoise(last);
+  if (level === undefined && isNoise(last)) return undefined;
   if (level === undefined || isLastWord) return { level: 'last', lines: [last], staleSince: undefined };
   const newestFirst = candidates.filter((line) => levelOf(line) === level).toReversed();
   const groups = [...Map.groupBy(newestFirst, ({ words }) => linePatternOf(words)).values()];
@@ -66,6 +67,10 @@ export function excerptOf({ log, end, exitCode }: Run): Excerpt | undefined {
   const distinct = newest.filter((line) => !newest.some((other) => other !== line && extendsLine(other, line)));
   const staleSince = current.length > 0 ? undefined : formatTime(distinct[0]?.time ?? end);
   return { level, lines: distinct.slice(0, maxLines).toReversed(), staleSince };
+}
+
+export function linePatternsIn(log: string): readonly string[] {
+  return withContinuations(linesOf(log)).map(({ words }) => linePatternOf(words));
 }
 
 /** As a logged panic does the shorter one that the runtime prints. */

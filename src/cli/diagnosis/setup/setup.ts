@@ -2,8 +2,8 @@
 import { ranked } from '../../../api/advice/ranking.ts';
 import type { DraftReport } from '../report.ts';
 import type { Subject } from '../subject.ts';
-import { podIpFindings } from './pod-ips.ts';
 import { serverPods } from '../../kube/server-pods.ts';
+import { orderedStartFindings } from './ordered-start.ts';
 import { unmountedPvcFindings } from './unmounted-pvcs.ts';
 
 export async function checkSetup(diagnosis: DraftReport, subject: Subject): Promise<DraftReport> {
@@ -13,6 +13,6 @@ export async function checkSetup(diagnosis: DraftReport, subject: Subject): Prom
   return {
     ...diagnosis,
     ...(unmounted.length > 0 && { headlines: [headline, ...diagnosis.headlines] }),
-    findings: ranked([...unmounted, ...diagnosis.findings, ...podIpFindings(diagnosis, pods)]),
+    findings: ranked([...unmounted, ...diagnosis.findings, ...orderedStartFindings(diagnosis, subject)]),
   };
 }

@@ -2,6 +2,7 @@ import type { Message } from '../../../api/advice/message.ts';
 import { sentences } from '../../../api/advice/text.ts';
 import type { StartScript } from '../../../membership/model/startup.ts';
 import type { PodToReplace } from '../read/subject.ts';
+import type { NeededFlag } from '../request.ts';
 
 /** Why a member must not be replaced now. `unknown` if its safety could not be determined. */
 export interface Objection {
@@ -9,12 +10,6 @@ export interface Objection {
   readonly message: Message;
   /** The flag with which the user can state what we cannot verify. */
   readonly waiver?: NeededFlag;
-}
-
-/** Each flag accepts one risk. */
-export interface NeededFlag {
-  readonly flag: '--accept-data-loss' | '--no-backup' | '--others-have-data' | '--script-joins' | '--volume-fits';
-  readonly reason: string;
 }
 
 /** Why the empty pod is expected to join. */

@@ -20,8 +20,11 @@ export const problemAdvice: AdviceTable<ProblemSymptom> = {
   ReadyPodsUnreachable: () => 'Every pod is Ready, so check that the store listens on spec.admin.port.',
   NameMismatch: ({ pod, name }, cluster) =>
     described('EditMemberSets', { lead: namingAdvice(pod, name), tail: '' })(undefined, cluster),
-  VoterRenamed: ({ pod }) =>
-    text`${step({ kind: 'RevertTemplate', statefulSet: setNameOf(pod) }, { condition: 'If a new pod template renamed it', lead: 'revert that' })}`,
+  // A renamed server erases its replicas, and would do so again after a revert.
+  VoterRenamed: ({ pod }, { context }) =>
+    context.traits.data.kind === 'replicas'
+      ? 'If a new pod template renamed it, restart no other pod, and follow docs/runbooks/recover-identity.md.'
+      : text`${step({ kind: 'RevertTemplate', statefulSet: setNameOf(pod) }, { condition: 'If a new pod template renamed it', lead: 'revert that' })}`,
   TooFewPods: ({ size }, { context: { settings } }) =>
     text`${diagnosed('TooFewPods', [size.statefulSet])}${step(
       { kind: 'ScaleStatefulSet', namespace: settings.namespace, ...size },

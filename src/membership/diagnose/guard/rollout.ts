@@ -10,6 +10,7 @@ import type { SetFacts } from '../../model/observation.ts';
 import type { ConditionReport } from '../../model/records.ts';
 import { describeDeadline } from '../../model/wait.ts';
 import type { GuardReport } from '../../plan/disruption/guard-state.ts';
+import { failureOf } from '../../views/not-running.ts';
 import { ordinalIn } from '../../views/responses.ts';
 import { bypassedPods } from '../../plan/disruption/budget/bypass.ts';
 import { knownSets, runningPod, runningPods } from '../../plan/disruption/budget/guard-context.ts';
@@ -109,12 +110,16 @@ function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): Draf
 }
 
 /** Undefined unless a rollout bypasses the guard. */
-export function describeBypass({ context }: GuardContext): string | undefined {
-  const sets = new Set(bypassedPods(context).map(({ set }) => set.name));
+export function describeBypass(guard: GuardContext): Draft | undefined {
+  const bypassed = bypassedPods(guard.context);
+  const sets = new Set(bypassed.map(({ set }) => set.name));
   if (sets.size === 0) return undefined;
-  return (
+  const stuck = bypassed.findLast(({ set, pod }) => lacksPvc(pod, set));
+  return sentences(
     `Kubernetes is rolling out StatefulSet ${someOf([...sets])} without regard to quorum, because of the annotation ` +
-    `${bypassKey}. The guard resumes when the rollout ends or the template changes.`
+      `${bypassKey}. The guard resumes when the rollout ends or the template changes.`,
+    stuck && `Kubernetes replaces no pod while ${stuck.pod.name} lacks a PVC of volumeClaimTemplates.`,
+    stuck && guard.context.state.leader && restartStep(stuck.set, { lead: 'Replace the outdated pods with' }, guard),
   );
 }
 
@@ -139,6 +144,19 @@ export function describeOnDelete(rolling: RolloutContext): Draft | undefined {
     const wording = { condition: 'If the update changes them', lead: 'use RollingUpdate' };
     const patch = rollingUpdateStep(step.set, wording, rolling);
     return text`${state} Only some pods accept the credentials, so a restart cannot verify a quorum. ${patch}`;
+  }
+  if (outdated.every(({ pod }) => failureOf(pod.name, rolling.context) === 'tls')) {
+    const wording = {
+      condition: 'If the update replaces the CA',
+      lead: 'no restart keeps quorum, so use RollingUpdate',
+    };
+    const restart = restartStep(step.set, { condition: 'Otherwise', lead: 'run' }, rolling);
+    return sentences(
+      state,
+      'TLS fails with every outdated pod.',
+      rollingUpdateStep(step.set, wording, rolling),
+      restart,
+    );
   }
   const advice = text`${state} ${restartStep(step.set, { lead: 'Run' }, rolling)}`;
   if (hold) return hold.kind === 'budget' ? advice : sentences(advice, hold.message);

@@ -1,3 +1,4 @@
+import { findingOf } from '../../../api/advice/finding.ts';
 import { diagnosed } from '../../../api/advice/message.ts';
 import type { Message } from '../../../api/advice/message.ts';
 import { step } from '../../../api/advice/step.ts';
@@ -8,6 +9,7 @@ import type { ClusterAssessment } from '../../assess/assess.ts';
 import type { Facts } from '../../model/observation.ts';
 import { longestLockout, longestLoginPause } from '../../model/settings.ts';
 import type { Settings } from '../../model/settings.ts';
+import type { Context } from '../../state/context.ts';
 import { leaderlessVoters } from '../../views/leaderless-voters.ts';
 import type { LeaderlessVoters } from '../../views/leaderless-voters.ts';
 import { desiredPods, stuckPods } from '../../views/not-running.ts';
@@ -15,6 +17,7 @@ import type { NotRunning, PodEvidence } from '../../views/not-running.ts';
 import { emptyMajority, presumedVoters, startBlocker } from '../../views/presumed-voters.ts';
 import type { Blocker } from '../../views/presumed-voters.ts';
 import type { RaftState } from '../../views/raft-state.ts';
+import { bringBackAdvice, labels, safeToScaleTo } from './bring-back.ts';
 import { notRunningAdvice, sidecarAdvice } from './not-running.ts';
 import { opening, revertAdvice, unhangStep } from './repair.ts';
 import type { Opening } from './repair.ts';
@@ -36,10 +39,7 @@ export function lockoutAdvice({ cluster }: Facts, settings: Settings): Message {
   return text`The operator ${delay}. ${reconcile}`;
 }
 
-/**
- * How to recover from a lost quorum, by how many voters still have their data: a quorum, a minority or none. Empty pods
- * can start a second cluster, so scaling up is advised only for volumes that predate the loss, or on that condition.
- */
+/** Every way back to a quorum, the safest first: repair a pod, bring back scaled-away voters, or recover from a minority. */
 export function quorumLostAdvice(cluster: ClusterAssessment): Message {
   const { facts, settings, raft } = cluster.context;
   const present = leaderlessVoters(facts, settings, raft);
@@ -48,30 +48,47 @@ export function quorumLostAdvice(cluster: ClusterAssessment): Message {
   const lost = dataLoss(voters, present.quorum, settings);
   if (lost !== undefined) return lost;
   const needed = present.quorum - (voters.length - present.missing.length);
-  const down = downAdvice(present, needed, cluster);
-  const must = sentences(`At least ${needed} of them must come back.`, down, orderedReadyAdvice(voters, needed));
-  if (down !== undefined) return must;
-  const kept = voters.filter(({ data }) => data === 'kept');
-  if (kept.length >= present.quorum) {
-    const enough = 'Enough voters still have their data';
-    return present.sealed.length >= needed
-      ? sentences(must, `${enough}.`, unsealStep(settings))
-      : sentences(must, restore(kept, voters, needed, { purpose: enough }, settings));
-  }
-  const unknown = voters.filter(({ data }) => data === 'unknown');
-  const check = step(
-    { kind: 'ListPvcs', namespace: settings.namespace },
-    {
-      lead: `Check that the volumes of ${labels(unknown)} predate the loss`,
-      form: 'parentheses',
-      tail: `. If not, do not start their pods, and follow ${runbook}.`,
-    },
+  const candidates = voters.filter(({ isMissing, data }) => isMissing && data !== 'lost');
+  // The sentence before lists the voters that are gone, and the others in groups of their own.
+  const isOneGroup =
+    candidates.length === present.missing.length && present.missing.every((id) => present.absentVoters.has(id));
+  const must = `At least ${needed} of ${isOneGroup ? 'them' : namesOf(candidates)} must come back.`;
+  const ordered = orderedReadyAdvice(voters, needed);
+  const recovery = step(
+    { kind: 'RecoverData', namespace: settings.namespace },
+    { condition: 'Only if too few can return', lead: `recover from a minority (${runbook}#recover-from-a-minority)` },
   );
-  const then = restore([...kept, ...unknown], voters, needed, { condition: 'Only if they do' }, settings);
-  return sentences(must, 'Cannot determine whether enough voters still have their data.', check, then);
+  const repair = downAdvice(present, needed, cluster);
+  if (repair !== undefined)
+    return sentences(must, withScaleUp(repair, voters, needed, cluster.context), ordered, recovery);
+  const purpose = 'Enough voters still have their data';
+  if (present.sealed.length >= needed) return sentences(must, ordered, `${purpose}.`, unsealStep(settings));
+  const isKnown = candidates.filter(({ data }) => data === 'kept').length >= needed;
+  const doubt = !isKnown && 'Cannot determine whether enough voters still have their data.';
+  return sentences(must, ordered, doubt, bringBackAdvice(candidates, voters, { needed, purpose }, settings), recovery);
 }
 
-/** Pods that exist have their volumes, so nothing more than getting them to run is advised if that restores quorum. */
+/** A scale-up takes seconds and a repair may take hours, so its command comes before those of the repair. */
+function withScaleUp(repair: Message, voters: readonly Voter[], needed: number, { facts, settings }: Context): Message {
+  const kept = safeToScaleTo(voters, ['kept'], facts);
+  const away = kept.length >= needed ? kept : safeToScaleTo(voters, ['kept', 'unknown'], facts);
+  if (away.length < needed) return repair;
+  const scaleUp = bringBackAdvice(
+    away,
+    voters,
+    { needed, purpose: `The volumes of ${namesOf(away)} predate the loss` },
+    settings,
+  );
+  const blocked = orderedReadyAdvice(away, needed);
+  if (blocked !== undefined) return sentences(repair, scaleUp, blocked);
+  const down = voters.filter(({ isMissing, size }) => isMissing && !size);
+  const lead = `Repair ${namesOf(down)}, or scale back up`;
+  const choice = step({ kind: 'BringBackPods', namespace: settings.namespace }, { lead });
+  const { steps } = findingOf({ source: 'QuorumLost', cause: 'QuorumLost', subjects: [] }, repair);
+  return sentences(choice, scaleUp, ...steps);
+}
+
+/** Undefined unless it restores quorum to get the existing pods to run. */
 function downAdvice(present: LeaderlessVoters, needed: number, cluster: ClusterAssessment): Message | undefined {
   const { context } = cluster;
   const { notRunning, silent, sealed, missing } = present;
@@ -133,7 +150,11 @@ export function podAdvice(evidence: PodEvidence): Message | undefined {
   const [stuck] = stuckPods(evidence);
   if (stuck) return startAdvice(stuck, evidence);
   const sidecar = firstSidecarAdvice(desiredPods(evidence), evidence);
-  if (sidecar !== undefined) return sidecar;
+  return sidecar ?? orderedStartAdvice(evidence);
+}
+
+/** Undefined unless OrderedReady keeps most pods from being created. The objects alone show that. */
+export function orderedStartAdvice(evidence: PodEvidence): Message | undefined {
   const blocker = startBlocker(evidence);
   const lead = 'the store never starts: recreate the StatefulSet';
   return blocker && blockerAdvice(blocker, { condition: 'If the readiness probe needs quorum' }, lead);
@@ -183,52 +204,9 @@ function blockerAdvice({ set, pod }: Blocker, when: Opening, recreate: string): 
   return text`${diagnosed('PodsNotCreated', [set])}${state} ${step({ kind: 'RecreateAsParallel', statefulSet: set }, wording)}`;
 }
 
-/** How to bring back the missing voters among `usable`. */
-function restore(
-  usable: readonly Voter[],
-  all: readonly Voter[],
-  needed: number,
-  when: Opening,
-  { namespace }: Settings,
-): Message {
-  // A condition refers to the check before it, so a screen shows both or neither.
-  const wording = (lead: string) =>
-    'purpose' in when ? opening(when, `so ${lead}`) : ({ ...opening(when, lead), isSequel: true } as const);
-  const missing = usable.filter(({ isMissing }) => isMissing);
-  const restoring = missing.flatMap(({ size }) => size ?? []);
-  if (restoring.length < needed)
-    return text`${step({ kind: 'BringBackPods', namespace }, wording(`bring back the pods of ${labels(missing)}`))}`;
-  const sizes = [...Map.groupBy(restoring, ({ set }) => set)].map(([set, own]) => ({
-    set,
-    replicas: Math.max(...own.map(({ replicas }) => replicas)),
-  }));
-  const others = all.filter(
-    (voter) =>
-      !usable.includes(voter) &&
-      sizes.some(({ set, replicas }) => voter.size?.set === set && voter.size.replicas < replicas),
-  );
-  const first =
-    others.length > 0
-      ? `first make sure that ${labels(others)} cannot start a new cluster on an empty volume. Then `
-      : '';
-  const steps = sizes.map(({ set, replicas }, index) =>
-    step(
-      { kind: 'ScaleStatefulSet', namespace, statefulSet: set, replicas },
-      {
-        ...(index === 0 ? wording(`${first}run:`) : { lead: '', isSequel: true }),
-        form: 'bare',
-        tail: index < sizes.length - 1 ? ';' : '',
-      },
-      // A pod on an empty volume can start a second cluster.
-      'condition' in when || others.length > 0 ? 'MayLoseData' : 'Changes',
-    ),
-  );
-  return sentences(...steps);
-}
-
-function labels(voters: readonly Voter[]): string {
+function namesOf(voters: readonly Voter[]): string {
   return voters
-    .map(({ label }) => label)
+    .map(({ name }) => name)
     .toSorted()
     .join(', ');
 }

@@ -9,6 +9,8 @@ import { volumeOf } from '../../views/volumes.ts';
 
 /** What it would take for a voter to count again after a loss of quorum. */
 export interface Voter {
+  /** Its name, or else its ID. */
+  readonly name: string;
   readonly label: string;
   /** Whether it still has its data. */
   readonly data: 'kept' | 'lost' | 'unknown';
@@ -40,6 +42,7 @@ export function votersOf(present: LeaderlessVoters, facts: Facts, settings: Sett
     const isEmpty = empty.includes(id);
     const isLost = volume === 'deleted' || volume === 'replaced';
     return {
+      name: name || id,
       label: labelIn(configuration, id),
       data: isEmpty ? 'lost' : hasData ? 'kept' : isLost ? 'lost' : 'unknown',
       isEmpty,

@@ -13,17 +13,19 @@ import { ownerOf } from './owner.ts';
 /** Milliseconds for one script. */
 const timeout = 300_000;
 
+type Place = Pick<Scene, 'suite' | 'namespace'>;
+
 /** A recovery runbook, whose numbered steps are pasted unchanged. Only the values under "Settings" are the scenario's. */
 export class Runbook {
   /** The user's working directory. */
   readonly directory: string;
-  readonly #scene: Scene;
+  readonly #scene: Place;
   readonly #page: string;
   readonly #settings: string;
   readonly #tools: readonly string[];
 
   /** `settings` are shell assignments, which follow the page's. `tools` are programs on the user's machine. */
-  constructor(scene: Scene, page: string, settings: string, tools: readonly string[] = []) {
+  constructor(scene: Place, page: string, settings: string, tools: readonly string[] = []) {
     this.directory = terminalOf(scene).cwd;
     this.#scene = scene;
     this.#page = page;
@@ -73,13 +75,13 @@ export async function pasteSection(scene: Scene, page: string, section: string):
 }
 
 /** Runs a scenario's own script as the user. It stops at the first error. */
-export async function runAsUser(scene: Scene, script: string, tools: readonly string[] = []): Promise<void> {
+export async function runAsUser(scene: Place, script: string, tools: readonly string[] = []): Promise<void> {
   const options = { ...terminalOf(scene, tools), timeout, killSignal: 'SIGKILL' } as const;
   await promisify(execFile)('sh', ['-euc', script], options);
 }
 
 /** The user's directory, with kubectl set to the scene's namespace. */
-function terminalOf({ namespace, suite }: Scene, tools: readonly string[] = []): Terminal {
+function terminalOf({ namespace, suite }: Place, tools: readonly string[] = []): Terminal {
   const { controlPlane, run } = suite.bed;
   const env = {
     PATH: [...[...tools, controlPlane.kubectl].map((tool) => dirname(tool)), process.env['PATH']].join(delimiter),

@@ -25,23 +25,18 @@ export class ScreenUser {
   }
 
   /** Waits for a screen whose words match. */
-  async read(target: string, expected: RegExp): Promise<Screen> {
+  async read(target: string, expected: RegExp, timeout = 60_000): Promise<Screen> {
     let last = '';
-    const output = await waitUntil(
-      `${expected.source} on the screen`,
-      { timeout: 60_000, interval: 2000 },
-      async () => {
-        const { stdout, stderr } = await shell(`kubectl raft status ${target}`, this.#env);
-        if (process.env['SHOW'] && stdout !== last)
-          process.stderr.write(`\n$ kubectl raft status ${target}\n${stdout}`);
-        last = stdout;
-        if (expected.test(wordsOf(stdout))) return stdout;
-        throw new Error(stdout + stderr);
-      },
-    );
+    const output = await waitUntil(`${expected.source} on the screen`, { timeout, interval: 2000 }, async () => {
+      const { stdout, stderr } = await shell(`kubectl raft status ${target}`, this.#env);
+      if (process.env['SHOW'] && stdout !== last) process.stderr.write(`\n$ kubectl raft status ${target}\n${stdout}`);
+      last = stdout;
+      if (expected.test(wordsOf(stdout))) return stdout;
+      throw new Error(stdout + stderr);
+    });
     const lines = output.trimEnd().split('\n');
     expect(lines.reduce((rows, line) => rows + Math.max(Math.ceil(line.length / 80), 1), 0)).toBeLessThanOrEqual(24);
-    return { commands: output.replaceAll(/\\\n */g, '').match(/(?<=^ {4})kubectl .*/gm) ?? [] };
+    return { commands: output.replaceAll(/\\\n */g, '').match(/(?<=^ {4})(?:kubectl|etcdctl) .*/gm) ?? [] };
   }
 
   /** Each command must succeed. Returns what they printed. */

@@ -60,7 +60,7 @@ export const plannedBesidePipeline = scenario(
     stage.store.ungraceful();
     stage.users.scale(cluster, 2, 'helm');
     await stage.condition('QuorumHealthy', { status: 'False', reason: 'QuorumLost' });
-    const wayOut = /does not revert this\. .* run: kubectl scale statefulset\/arc -n arc --replicas=4$/;
+    const wayOut = /does not revert this\. .* run `kubectl scale statefulset\/arc -n arc --replicas=4`/;
     await stage.condition('Scaled', { status: 'False', reason: 'ScalingOverruled', message: wayOut });
     stage.scale(4);
     await stage.settled({ voters: ids(4) });

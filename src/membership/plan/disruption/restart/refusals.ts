@@ -3,11 +3,13 @@ import { labelOf } from '../../../../api/text.ts';
 import { symptom } from '../../../model/explanation.ts';
 import type { Explanation } from '../../../model/explanation.ts';
 import { desiredPodsOf } from '../../../model/observation.ts';
+import type { SetFacts } from '../../../model/observation.ts';
 import { joiningPods, neededForQuorum } from '../budget/desired-budget.ts';
-import { votingSets } from '../budget/guard-context.ts';
+import { knownSets, votingSets } from '../budget/guard-context.ts';
 import type { GuardContext } from '../budget/guard-context.ts';
-import { isOutdated, setInRollout } from '../budget/outdated-pods.ts';
+import { isOutdated, outdatedPods, setInRollout } from '../budget/outdated-pods.ts';
 import type { RolloutStep } from '../budget/outdated-pods.ts';
+import { lacksPvc } from '../rollout/controller-checks.ts';
 import type { Hold } from '../rollout/hold.ts';
 import { isOutsideQuorum } from '../rollout/pod-health.ts';
 import type { RolloutContext } from '../rollout/pod-health.ts';
@@ -37,6 +39,13 @@ function otherRollout(
 ): Explanation | undefined {
   const set = setInRollout(rolling);
   if (!set || isRepair === true) return undefined;
+  // The controller updates no pod of a StatefulSet while one lacks a new PVC.
+  const isMoving = (each: SetFacts) => {
+    const outdated = each.strategy === 'OnDelete' ? [] : outdatedPods(each, rolling.context.facts);
+    return outdated.length > 0 && !outdated.some(({ pod }) => lacksPvc(pod, each));
+  };
+  if (!knownSets(rolling.context).some(isMoving) && steps.every((step) => lacksPvc(step.pod, step.set)))
+    return undefined;
   // A rollout waits for a pod that hangs on the current template or is stuck on an old one, and never replaces it.
   const isStuck = (step: RolloutStep) => blockerOf(step.set, rolling.context)?.pod.uid === step.pod.uid;
   const isAwaited = (step: RolloutStep) =>

@@ -205,3 +205,16 @@ test.each<[string, Cluster, Partial<Restart>]>([
   ['with outdated pods under OnDelete', store(3, { revision: 'new', strategy: 'OnDelete' }), {}],
   ['with outdated pods below the partition', store(3, { revision: 'new', partition: 3 }), {}],
 ])('a restart proceeds %s', (_, world, restart) => expect(outcome(world, restart)).toBe('evict arc-2-uid after 0s'));
+
+test('a rollout that stands still for a new PVC is finished, unless another one moves', () => {
+  const stuck = () =>
+    all.reduce(
+      (world, pod) => world.pod(pod, { pvcVolumes: 'data' }),
+      store(3, { revision: 'new', claims: ['data', 'wal'] }),
+    );
+  expect(outcome(stuck())).toMatch(/^evict arc-0/);
+  expect(outcome(stuck().set('read', { replicas: 1, strategy: 'OnDelete' }), { scope: all })).not.toMatch(
+    /in a rollout/,
+  );
+  expect(outcome(stuck().set('read', { replicas: 1 }), { scope: all })).toMatch(/^refused: .* is in a rollout/);
+});

@@ -221,3 +221,11 @@ describe('the command', () => {
     expect(guard.condition).toContain('bypass');
   });
 });
+
+test('a bypassed rollout that a new volumeClaimTemplate has stopped is left to a restart', () => {
+  const guard = bypassed();
+  expect(guard.condition).not.toContain('--outdated');
+  guard.world.set('arc', { claims: ['data', 'wal'] }).pod('arc-0', { pvcVolumes: 'data' });
+  guard.settle();
+  expect(guard.condition).toMatch(/arc-0 lacks a PVC.*kubectl raft restart sts\/arc -n db --outdated/);
+});

@@ -57,3 +57,12 @@ test('with OnDelete, a broken pod of two voters is restarted', () => {
   guard.settle();
   expect(guard.condition).toContain('--outdated');
 });
+
+test('with OnDelete, pods whose CA was replaced are led to a rolling update', () => {
+  const guard = rolling(3, { strategy: 'OnDelete' });
+  guard.settle();
+  for (const pod of ['arc-0', 'arc-1', 'arc-2'])
+    guard.world.responds(pod, { kind: 'failed', failure: 'tls', message: 'unknown CA' });
+  guard.settle();
+  expect(guard.condition).toMatch(/If the update replaces the CA, .*"RollingUpdate".*Otherwise, run .*--outdated/);
+});
