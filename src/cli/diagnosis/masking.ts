@@ -32,14 +32,18 @@ const patterns: readonly RegExp[] = [
   /()(?:\b(?:hv)?[sbr]\.[\w-]{24,}|\$2[aby]\$\S+|\beyJ[\w.-]{16,})/g,
 ];
 
-/** Printable ASCII without credentials. Go ends an error with its cause, so a long line loses its middle. */
-export function fitToShow(words: string, secrets: readonly string[], maxLength: number): string {
+/** Printable ASCII without credentials. Go ends an error with its cause, so a long line loses its middle, after `start`. */
+export function fitToShow(
+  words: string,
+  secrets: readonly string[],
+  maxLength: number,
+  start = Math.floor(maxLength / 3),
+): string {
   const masked = patterns
     .reduce((rest, each) => rest.replace(each, '$1***'), withoutUrlLogins(withoutSecrets(words, ...secrets)))
     .replaceAll(/(?<![\w+/-]|sha256:)[\w+/-]{20,}=*/g, withoutKeys);
   // The lookbehind keeps the search linear in a long run of dots.
   const whole = masked.replace(/(?<![.\s])[.\s]+$/, '');
-  const start = Math.floor(maxLength / 3);
   return whole.length <= maxLength ? whole : `${whole.slice(0, start)}…${whole.slice(start + 1 - maxLength)}`;
 }
 

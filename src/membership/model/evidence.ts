@@ -92,10 +92,7 @@ export interface View extends Pick<Member, 'isAnonymous'> {
   readonly digest?: string;
 }
 
-/**
- * What a version of a store does to a member's shards when it removes the member. With `mayDestroy`, its shard placement can
- * still be relied on. With `unknown` it cannot.
- */
+/** What a store's version does to a removed member's shards. Its shard placement can be relied on, except with `unknown`. */
 export type RemovalEffect = 'keeps' | 'destroys' | 'mayDestroy' | 'unknown';
 
 interface Delay {

@@ -1,11 +1,15 @@
 import { expect, test } from '@jest/globals';
 
 import type { StoreType } from '../../../src/api/stores.ts';
+import { status } from '../../../src/cli/commands/status.ts';
 import { compareIdentities } from '../../../src/cli/diagnosis/identity/compare.ts';
 import type { StoredIdentity } from '../../../src/cli/diagnosis/identity/compare.ts';
 import type { PresentIdentity } from '../../../src/cli/diagnosis/identity/present.ts';
 import type { Pod } from '../../../src/cli/kube/snapshot.ts';
+import type { ReportData } from '../../../src/cli/report/data.ts';
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
+import type { Responder } from '../fakes/fake-cluster.ts';
+import { etcdContainer, fakeCluster } from '../fakes/fake-cluster.ts';
 
 const pod = { name: 'db-2', subdomain: 'peers', ip: '10.0.0.9', ready: true } as Pod;
 const member = { id: 'db-2', name: 'db-2', address: '', pod: 'db-2', runsIn: undefined, isHeard: false };
@@ -57,3 +61,28 @@ test.each<readonly [string, Partial<StoredIdentity>, readonly string[]]>([
 test.each(['Arc', 'Rqlite', 'Weaviate'] as const)('a new node ID is recognised on %s', (store) => {
   expect(changes(store, [{}], { name: 'new-2' })).toEqual(['db-2 new-2']);
 });
+
+test.each([
+  ['two of three have moved', 3, 2, 'QuorumLost RecoverData'],
+  ['one of three has moved', 3, 1, 'Remark '],
+  ['two have moved, and the third is scaled away', 2, 2, 'Remark '],
+])(
+  'without a leader, a recovery is advised only if the moves explain that: %s',
+  async (_, replicas, moved, expected) => {
+    const members = [0, 1, 2].map((ordinal) => ({
+      ID: `${ordinal + 1}`,
+      name: `db-${ordinal}`,
+      peerURLs: [`http://127.0.${ordinal < moved ? 9 : 0}.${ordinal + 1}:2380`],
+    }));
+    const pods = members.slice(0, replicas).map(({ ID }): Responder => () => {
+      const header = { cluster_id: '1', member_id: ID, raft_term: '3' };
+      return [200, { header, version: '3.7.3', raftTerm: '3', raftIndex: '9', members }];
+    });
+    const env = [{ name: 'IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }];
+    const containers = [{ ...etcdContainer, env, args: ['--initial-advertise-peer-urls=http://$(IP):2380'] }];
+    const { session, written } = await fakeCluster({ containers, pods, output: 'json' });
+    await status(session, { kind: 'StatefulSet', names: ['db'] }, {});
+    const found = (JSON.parse(written.out) as ReportData).findings.filter(({ cause }) => cause === 'PodIpsChanged');
+    expect(found.map(({ source, steps }) => `${source} ${steps.map(({ kind }) => kind).join()}`)).toEqual([expected]);
+  },
+);

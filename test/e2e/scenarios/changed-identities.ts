@@ -2,14 +2,18 @@
 import { expect } from '@jest/globals';
 
 import { peerIdOf } from '../../../src/stores/nats/peer-id.ts';
+import { buildEtcd } from '../../testbed/build/etcd.ts';
 import { waitUntil } from '../../testbed/wait-until.ts';
+import { etcdVersion } from '../harness/run/etcd-version.ts';
 import { scenario } from '../harness/scenario.ts';
 import { ids } from '../harness/scene.ts';
 import type { Scene } from '../harness/scene.ts';
 import { onNats } from '../harness/stores/nats-scenario.ts';
-import { asNats, NatsStore } from '../harness/stores/nats-store.ts';
+import { asNats } from '../harness/stores/nats-store.ts';
+import type { NatsStore } from '../harness/stores/nats-store.ts';
 import type { Store } from '../harness/stores/store.ts';
 import { EtcdUser } from '../harness/users/etcd-user.ts';
+import { runAsUser } from '../harness/users/runbook.ts';
 import { ScreenUser } from '../harness/users/screen-user.ts';
 import { etcdRunbook } from './etcd-recovery.ts';
 import { natsRunbook } from './nats-recovery.ts';
@@ -28,17 +32,21 @@ export const etcdOnNewIps = scenario('identity: one etcd pod gets a new IP, and 
   const podIp = { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } };
   const store = await scene.store(3, { edit: (server) => void server.env.unshift(podIp) });
   const [user, client] = await Promise.all([ScreenUser.in(scene), EtcdUser.withData(scene, store)]);
-  const urlOf = (pod: string) => `http://${store.running.find(({ key }) => key === store.pod(pod))?.address}:2380`;
+  const urlOf = (pod: string, port = 2380) =>
+    `http://${store.running.find(({ key }) => key === store.pod(pod))?.address}:${port}`;
+  const tools = [await buildEtcd(etcdVersion, () => undefined)];
+  const withEtcdctl = async (script: string) =>
+    runAsUser(scene, `export ETCDCTL_ENDPOINTS=${urlOf('arc-0', 2379)}; ${script}`, tools);
   await user.run(onDelete, "kubectl set env sts/arc 'PEER_URL=http://$(POD_IP):2380'");
   for (const pod of ids(3))
-    await client.run(
+    await withEtcdctl(
       `etcdctl member update "$(etcdctl member list | grep ' ${pod},' | cut -d, -f1)" --peer-urls=${urlOf(pod)}`,
     );
 
   await recreate(store, user, 'arc-2');
   const { commands } = await user.read('sts/arc', /The address of arc-2 has changed.*etcdctl member update/);
-  await client.run(String(commands.find((command) => command.startsWith('etcdctl'))));
-  await client.run(`etcdctl member list | grep -F ${urlOf('arc-2')}`);
+  await withEtcdctl(String(commands.find((command) => command.startsWith('etcdctl'))));
+  await withEtcdctl(`etcdctl member list | grep -F ${urlOf('arc-2')}`);
   await user.read('sts/arc', /^(?!.*has changed).*Healthy\./);
   await client.writesMore();
 
@@ -74,7 +82,7 @@ async function rename(scene: Scene, store: NatsStore, ...pods: readonly string[]
 export const natsRenamed = onNats('2.15', 'identity: one server is renamed', async (scene) => {
   const store = asNats(await scene.store(3));
   const user = await rename(scene, store, 'arc-2');
-  await user.read('sts/arc', /The name of arc-2 has changed.*eu-arc-2.*remove them before.*Do not revert/);
+  await user.read('sts/arc', /The name of arc-2 has changed.*eu-arc-2.*Otherwise, remove the old names/);
   const runbook = await natsRunbook(scene, store, 'raft= lost=arc-2');
   await runbook.goBackTo(2);
   await runbook.follow(2);
@@ -92,7 +100,7 @@ export const natsAllRenamed = onNats('2.15', 'identity: every server is renamed'
   const user = await rename(scene, store, 'arc-2', 'arc-1', 'arc-0');
   await user.read(
     'sts/arc',
-    /^(?!.*ring back).*The name of arc-0, arc-1, arc-2 has changed.*remove them.*Do not revert/,
+    /^(?!.*ring back).*The name of arc-0, arc-1, arc-2 has changed.*remove the old names.*Do not revert/,
   );
   const runbook = await natsRunbook(
     scene,

@@ -18,7 +18,7 @@ export const vaultIncidents: readonly Incident[] = [
     isHelped: true,
     edit: (manifest, stage) => (stage === 'fixed' ? manifest : withContainer(manifest, withPodIp)),
     fail: (subject) => subject.lose(subject.twin.store.voters),
-    namesFix: /peers\.json|recover-vault\.md/,
+    namesFix: /recover-identity\.md#vault/,
     fix: readdress,
   },
   {

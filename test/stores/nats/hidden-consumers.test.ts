@@ -44,7 +44,7 @@ test('a consumer that is created after the reports is not hidden', async () => {
 });
 
 test('nothing is known without the client port', async () => {
-  const nodes = new Replay('nats-3 stopped').nodes().map(({ messaging: _, ...node }) => node);
+  const nodes = new Replay('nats-3 stopped').nodes().map(({ http, origin, timeout }) => ({ http, origin, timeout }));
   expect((await groupIn(nodes)).hiddenConsumers).toBeUndefined();
 });
 

@@ -5,7 +5,8 @@ import type * as k8s from '../../../kube/models.ts';
 import { coreEvents, events } from '../../../kube/resource.ts';
 import { desiredPodsOf } from '../../../membership/model/observation.ts';
 import { parseTime } from '../../../ports/wall-time.ts';
-import { Api, Forbidden, textAt } from '../../kube/api.ts';
+import { Forbidden, textAt } from '../../kube/api.ts';
+import type { Api } from '../../kube/api.ts';
 import { found, merged } from '../findings.ts';
 import { fitToShow } from '../masking.ts';
 import { podFailures } from '../pod-failure.ts';
@@ -17,6 +18,8 @@ import { optionalRead } from '../unread.ts';
 /** Milliseconds. The StatefulSet controller retries at least every 1,000 s. */
 const recent = 1_200_000;
 const maxLength = 300;
+/** A denial names its objects first, and then its rule. */
+const keptStart = 200;
 /** Each costs a request, and pods usually fail alike. StatefulSets come first. */
 const maxObjects = 5;
 /** The pod's status says the same, or the event only follows from the failure. */
@@ -66,7 +69,7 @@ async function listWarnings(api: Api, namespace: string, uid: string): Promise<r
 }
 
 function findingOn(name: string, isPod: boolean, event: k8s.Event): Finding {
-  const words = evidence('an event', fitToShow(textAt(event, 'note') ?? '', [], maxLength));
+  const words = evidence('an event', fitToShow(textAt(event, 'note') ?? '', [], maxLength, keptStart));
   return found('Container', isPod ? 'PodNotStarted' : 'PodsNotCreated', text`Kubernetes reports: ${words}.`, name);
 }
 

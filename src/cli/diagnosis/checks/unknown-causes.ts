@@ -27,11 +27,13 @@ export function checkUnknownCauses(diagnosis: DraftReport, subject: Subject): Dr
   const cutOff = cutOffPods(diagnosis, peersOf(diagnosis, snapshot).pods, session.clock.now().wall);
   const isLeftToQuorum = hasReadingStepOnQuorum(diagnosis);
   // Nothing says why these pods have lost their peers, so their own errors come before our guess.
-  const guessed = diagnosis.findings
-    .filter((each) => showsLostPeer(each) && each.steps.length > 0)
-    .flatMap(({ subjects }) => subjects);
+  const guessed = new Set(
+    diagnosis.findings
+      .filter((each) => showsLostPeer(each) && each.steps.length > 0)
+      .flatMap(({ subjects }) => subjects),
+  );
   const leading = diagnosis.findings.filter(
-    ({ source, subjects }) => source === 'Log' && subjects.some((pod) => guessed.includes(pod)),
+    ({ source, subjects }) => source === 'Log' && subjects.some((pod) => guessed.has(pod)),
   );
   const others = diagnosis.findings.filter((finding) => !leading.includes(finding));
   const findings = others.flatMap((finding): ReportFinding | [] => {

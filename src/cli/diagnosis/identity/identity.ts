@@ -28,14 +28,22 @@ export function checkIdentities(diagnosis: DraftReport, subject: Subject): Draft
     ({ kind, present }) => kind === 'name' || isUp(present, diagnosis, subject),
   );
   const isLive = ({ member }: IdentityChange) => members.some(({ id, state }) => id === member.id && state === 'live');
-  const broken = changes.filter((change) => !isLive(change));
   const hasLeader = members.some(({ role }) => role === 'leader');
+  const isOnlyFault = pods.every((each) => isUp(each, diagnosis, subject)) && hasNoOtherOutage(diagnosis);
+  // A recovery can lose data, so it needs more moved voters than the store can spare.
+  const unmoved = members.filter(({ id, isVoter }) => isVoter && changes.every(({ member }) => member.id !== id));
+  const movesMatter = hasLeader || (isOnlyFault && unmoved.length < (diagnosis.quorum ?? 0));
+  const broken = changes.filter((change) => !isLive(change) && (change.kind === 'name' || movesMatter));
   const site = { diagnosis, subject, pods };
   const own = [
     ...[...Map.groupBy(broken, ({ kind }) => kind).values()].flatMap((group) =>
       changeFindings(group, hasLeader ? 'Membership' : 'QuorumLost', site),
     ),
-    ...changeFindings(changes.filter(isLive), 'Remark', site),
+    ...changeFindings(
+      changes.filter((change) => !broken.includes(change)),
+      'Remark',
+      site,
+    ),
     ...(stored.every(({ address }) => address === '') ? unseenAddressFindings(site) : []),
   ].map((finding) => withVia(finding, subject.via));
   // Other advice on these members would wait for pods that do not exist, or revert a name.
@@ -44,11 +52,29 @@ export function checkIdentities(diagnosis: DraftReport, subject: Subject): Draft
   );
   const isSuperseded = ({ source, subjects }: Finding) =>
     source === 'QuorumLost' || source === 'QuorumUnknown'
-      ? broken.length > 0 && pods.every((each) => isUp(each, diagnosis, subject))
+      ? broken.length > 0 && isOnlyFault
       : ['Membership', 'Pod', 'Member'].includes(source) &&
         subjects.length > 0 &&
         subjects.every((each) => explained.has(each));
   return { ...diagnosis, findings: ranked([...own, ...findings.filter((finding) => !isSuperseded(finding))]) };
+}
+
+/** What a changed identity looks like to the rules on quorum. */
+const effects: ReadonlySet<string> = new Set([
+  'AdminUnreachable',
+  'IdentityMismatch',
+  'NoLeader',
+  'QuorumLost',
+  'Unmanaged',
+]);
+
+/** No voter's pod is gone, and nothing else explains the lack of a leader, such as a second cluster or lost volumes. */
+function hasNoOtherOutage({ members, findings }: DraftReport): boolean {
+  const onQuorum = findings.filter(({ source }) => source === 'QuorumLost' || source === 'QuorumUnknown');
+  return (
+    members.every(({ podStatus }) => !['scaled away', 'missing'].includes(podStatus)) &&
+    onQuorum.every(({ cause }) => effects.has(cause))
+  );
 }
 
 function viewsOf({ inspection }: Subject) {
@@ -107,7 +133,8 @@ function unseenAddressFindings(site: IdentitySite): readonly Finding[] {
   const isSilent = !members.some(responds) && suspects.every(({ pod }) => !pod.ready && !isStarting(pod.name, seen));
   const isWhole =
     suspects.length === [...subject.snapshot.sets.values()].flatMap(desiredPodsOf).length &&
-    members.every(({ podStatus }) => podStatus !== 'scaled away');
+    members.every(({ podStatus }) => podStatus !== 'scaled away') &&
+    findings.every(({ cause }) => cause !== 'VolumesLost');
   if (!isWhole || !(isLeaderless || isSilent)) return [];
   const recovery = addressRecovery('If their logs show that they dial IPs that no pod has', diagnosis);
   return [found('QuorumLost', 'PodIpsChanged', sentences(state, ...recovery), ...names)];

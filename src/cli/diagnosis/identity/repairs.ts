@@ -5,6 +5,7 @@ import { step } from '../../../api/advice/step.ts';
 import { evidence, sentences, text } from '../../../api/advice/text.ts';
 import { someOf } from '../../../api/text.ts';
 import { servers } from '../../../controller/observe/servers.ts';
+import { setNameOf } from '../../../membership/diagnose/pods/not-running.ts';
 import { found, orNoStep } from '../findings.ts';
 import type { DraftReport } from '../report.ts';
 import type { Subject } from '../subject.ts';
@@ -20,7 +21,6 @@ export interface IdentitySite {
 }
 
 const runbook = 'docs/runbooks/recover-identity.md';
-const unlessElsewhere = 'Unless the old members run in another cluster';
 
 /** One finding for changes of one kind. Members without a pod are paired arbitrarily, so it lists each side by itself. */
 export function changeFindings(
@@ -34,45 +34,50 @@ export function changeFindings(
   const before = evidence('the store', someOf(changes.map((each) => each.before)));
   const after = evidence('the pod', someOf(changes.map((each) => each.after)));
   const state = text`The ${first.kind} of ${someOf(pods)} has changed: the store lists ${before}, and ${pods.length === 1 ? 'the pod has' : 'the pods have'} ${after}.`;
-  const steps = first.kind === 'name' ? renameSteps(site) : addressSteps(changes, site);
+  const steps = first.kind === 'name' ? renameSteps(first, site) : addressSteps(changes, site, source !== 'Remark');
   const cause =
     first.kind === 'name' ? 'MemberRenamed' : goesByPodIp(first.present) ? 'PodIpsChanged' : 'AddressChanged';
   return [
     orNoStep(
       found(source, cause, sentences(state, ...steps), ...pods),
-      `No repair is tested on this store (${runbook}).`,
+      `The plugin has no tested repair for this case (${runbook}).`,
     ),
   ];
 }
 
-function renameSteps({
-  diagnosis: {
-    store,
-    namespace,
-    statefulSets: [statefulSet = ''],
-  },
-}: IdentitySite): readonly Step[] {
+function renameSteps(
+  { present: { pod } }: IdentityChange,
+  { diagnosis: { store, namespace, members }, pods }: IdentitySite,
+): readonly Step[] {
   const { erasesOnRename, section } = identitySettings[store];
-  if (!erasesOnRename)
-    return [
-      step(
-        { kind: 'RevertTemplate', statefulSet },
-        { condition: 'If a new pod template renamed it', lead: 'revert that' },
-      ),
-    ];
-  const tail = '. Do not revert the name: a renamed server erases its streams.';
-  return [
+  const revert = (lead: string) =>
+    step(
+      { kind: 'RevertTemplate', statefulSet: setNameOf(pod.name) },
+      { condition: 'If a new pod template renamed it by mistake', lead },
+    );
+  if (!erasesOnRename) return [revert('revert that')];
+  const removal = (condition: string, tail: string) =>
     step(
       { kind: 'RecoverData', namespace },
-      { condition: unlessElsewhere, lead: `remove them before another pod restarts (${runbook}#${section})`, tail },
-    ),
+      { condition, lead: `remove the old names before another pod restarts (${runbook}#${section})`, tail },
+    );
+  // A revert then restarts no other pod, and at least two still have their data.
+  const outdated = members.filter((each) => each.isOutdated === true && each.pod !== pod.name).length;
+  if (outdated >= 2 && outdated === pods.length - 1)
+    return [revert('revert that, and then remove the new name'), removal('Otherwise', '.')];
+  return [
+    removal('Unless they run in another cluster', '. Do not revert the name: a renamed server erases its streams.'),
   ];
 }
 
-function addressSteps(changes: readonly IdentityChange[], { diagnosis, pods }: IdentitySite): readonly Step[] {
+function addressSteps(
+  changes: readonly IdentityChange[],
+  { diagnosis, pods }: IdentitySite,
+  isCause: boolean,
+): readonly Step[] {
   const { store, namespace, name, members } = diagnosis;
   const leader = pods.find(({ pod }) => members.some((each) => each.pod === pod.name && each.role === 'leader'));
-  if (!leader) return addressRecovery('Unless you can give the pods their old addresses', diagnosis);
+  if (!leader) return isCause ? addressRecovery('Unless you can give the pods their old addresses', diagnosis) : [];
   const wordings = (lead: string, index: number): Wording =>
     index === 0
       ? { condition: 'Unless the member is still at the old address', lead }
@@ -85,8 +90,7 @@ function addressSteps(changes: readonly IdentityChange[], { diagnosis, pods }: I
       .map(({ member, present }, index) =>
         step({ kind: 'UpdateEtcdMember', member: member.id, peerUrl: String(present.address) }, wordings('run', index)),
       );
-  const isAnyLive = changes.some(({ member }) => members.some(({ id, state }) => id === member.id && state === 'live'));
-  if (readdress === undefined || isAnyLive) return [];
+  if (readdress === undefined || !isCause) return [];
   const cli = { namespace, pod: leader.pod.name, container: leader.container, program: servers[store].program };
   const replacement = {
     kind: 'ReplaceMember',

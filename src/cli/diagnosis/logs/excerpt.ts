@@ -34,8 +34,11 @@ const maxAfterExit = 8;
 const recent = 120_000;
 
 /** The newest lines of the highest level, or else the last line. Undefined if only `isNoise` is left. */
-export function excerptOf({ log, end, exitCode }: Run, isNoise = (_: ExcerptLine) => false): Excerpt | undefined {
-  const all = withContinuations(linesOf(log));
+export function excerptOf(
+  { log, end, exitCode }: Run,
+  isNoise: (line: ExcerptLine) => boolean = () => false,
+): Excerpt | undefined {
+  const all = entriesOf(log);
   const last = all.at(-1);
   if (!last) return undefined;
   const hasExited = exitCode !== undefined;
@@ -69,8 +72,8 @@ export function excerptOf({ log, end, exitCode }: Run, isNoise = (_: ExcerptLine
   return { level, lines: distinct.slice(0, maxLines).toReversed(), staleSince };
 }
 
-export function linePatternsIn(log: string): readonly string[] {
-  return withContinuations(linesOf(log)).map(({ words }) => linePatternOf(words));
+export function entriesOf(log: string): readonly ExcerptLine[] {
+  return withContinuations(linesOf(log));
 }
 
 /** As a logged panic does the shorter one that the runtime prints. */

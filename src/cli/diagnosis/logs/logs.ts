@@ -14,7 +14,7 @@ import { isFailing, storeContainers, waitingPods } from './containers.ts';
 import type { ContainerRun, StoreContainer } from './containers.ts';
 import { errorFindings } from './errors.ts';
 import type { PodLog } from './errors.ts';
-import { excerptOf, linePatternOf, linePatternsIn } from './excerpt.ts';
+import { entriesOf, excerptOf, linePatternOf } from './excerpt.ts';
 import type { ExcerptLine } from './excerpt.ts';
 import { knownSecrets } from './known-secrets.ts';
 import { logFormats, loggedCauses, tail } from './logged-cause.ts';
@@ -93,12 +93,16 @@ async function readUsualLines(working: readonly StoreContainer[], { session }: S
   const reads = working.slice(0, maxWorkingPods).flatMap(({ name, run }) => {
     if (!run) return [];
     const { namespace, container } = run.log;
-    return [head, tail].map(async (part) =>
-      optionalRead('the log', session.api.log({ namespace, name }, { ...part, container, previous: false })),
-    );
+    return [head, tail].map(async (part) => {
+      const { value } = await optionalRead(
+        'the log',
+        session.api.log({ namespace, name }, { ...part, container, previous: false }),
+      );
+      // Every server warns of missing peers while it starts, which does not make that harmless later.
+      return entriesOf(new TextDecoder().decode(value)).filter(({ level }) => part === tail || level !== 'warning');
+    });
   });
-  const logs = await Promise.all(reads);
-  return new Set(logs.flatMap(({ value }) => linePatternsIn(new TextDecoder().decode(value))));
+  return new Set((await Promise.all(reads)).flat().map(({ words }) => linePatternOf(words)));
 }
 
 /** A rule quotes its line already, and knows which parts of it are safe to show. */
@@ -137,7 +141,7 @@ async function readLog(
     return { ...about, unread: [found('Remark', 'EvidenceUnread', 'Could not read the log. Its lines are too long.')] };
   const end = exit?.at ?? session.clock.now().wall;
   const logged = { log: new TextDecoder().decode(value), end, exitCode: exit?.code };
-  const isEmpty = linePatternsIn(logged.log).length === 0;
+  const isEmpty = entriesOf(logged.log).length === 0;
   // The kubelet reports its own errors with status 200, and without a timestamp.
   if (isEmpty && /^[A-Za-z]/.test(logged.log)) {
     const cause = evidence('the kubelet', fitToShow(logged.log, about.secrets, 200));

@@ -4,7 +4,8 @@ import { quantityToScalar } from '@kubernetes/client-node/dist/util.js';
 import type * as k8s from '../../../kube/models.ts';
 import { resourceQuotas } from '../../../kube/resource.ts';
 import { RefusedError } from '../../io/outcome.ts';
-import { Api, Forbidden } from '../../kube/api.ts';
+import { Forbidden } from '../../kube/api.ts';
+import type { Api } from '../../kube/api.ts';
 import { classNameOf, requestOf } from '../read/next-volume.ts';
 import type { DataPvc } from '../read/volumes.ts';
 

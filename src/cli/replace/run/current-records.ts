@@ -1,7 +1,7 @@
 /** Whether a command continues the recorded replacements, or is a new case. */
 import { podOfMember } from '../../../membership/model/identity.ts';
 import type { Inspection } from '../../inspect/inspect.ts';
-import { Api } from '../../kube/api.ts';
+import type { Api } from '../../kube/api.ts';
 import { readBlockingVolumes } from '../end/kept-volumes.ts';
 import type { ReplacementRecord } from '../record.ts';
 import { recordLifetime } from '../record.ts';
@@ -35,8 +35,8 @@ async function hasWorkLeft(
   { pods }: Request,
   { context: { raft, settings, traits } }: Inspection,
 ): Promise<boolean> {
-  const unstarted = pods.filter((pod) => records.every((record) => record.pod !== pod));
-  if (records.some(({ requested = pods }) => requested.some((pod) => unstarted.includes(pod)))) return true;
+  const unstarted = new Set(pods.filter((pod) => records.every((record) => record.pod !== pod)));
+  if (records.some(({ requested = pods }) => requested.some((pod) => unstarted.has(pod)))) return true;
   const members = raft.configuration.filter(({ name }) =>
     records.some(({ pod }) => pod === podOfMember(name, settings)),
   );

@@ -20,9 +20,9 @@ export const problemAdvice: AdviceTable<ProblemSymptom> = {
   ReadyPodsUnreachable: () => 'Every pod is Ready, so check that the store listens on spec.admin.port.',
   NameMismatch: ({ pod, name }, cluster) =>
     described('EditMemberSets', { lead: namingAdvice(pod, name), tail: '' })(undefined, cluster),
-  // A renamed server erases its replicas, and would do so again after a revert.
+  // A renamed server erases its replicas, so a revert is safe only while the others still have theirs.
   VoterRenamed: ({ pod }, { context }) =>
-    context.traits.data.kind === 'replicas'
+    context.traits.data.kind === 'replicas' && (context.raft.misnamed.length > 1 || context.raft.views.length < 2)
       ? 'If a new pod template renamed it, restart no other pod, and follow docs/runbooks/recover-identity.md.'
       : text`${step({ kind: 'RevertTemplate', statefulSet: setNameOf(pod) }, { condition: 'If a new pod template renamed it', lead: 'revert that' })}`,
   TooFewPods: ({ size }, { context: { settings } }) =>

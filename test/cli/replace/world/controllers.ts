@@ -65,9 +65,11 @@ export class Controllers {
 
   #reclaim(): void {
     const { objects, disks } = this.#state;
-    const claimed = Object.values(objects['persistentvolumeclaims'] ?? {}).map(({ spec }) => spec['volumeName']);
+    const claimed = new Set(
+      Object.values(objects['persistentvolumeclaims'] ?? {}).map(({ spec }) => spec['volumeName']),
+    );
     for (const [name, { spec }] of Object.entries(objects['persistentvolumes'] ?? {})) {
-      if (claimed.includes(name) || spec['persistentVolumeReclaimPolicy'] !== 'Delete') continue;
+      if (claimed.has(name) || spec['persistentVolumeReclaimPolicy'] !== 'Delete') continue;
       drop(this.#state, 'persistentvolumes', name);
       Reflect.deleteProperty(disks, name);
     }
