@@ -83,7 +83,7 @@ async function followQuorumLost(reader: Reader): Promise<void> {
     return text;
   });
   // The page must show the command from the status message. The namespace comes from the kubectl context.
-  const [named] = /kubectl scale .*$/.exec(message) ?? [];
+  const [named] = /kubectl scale [^`]*/.exec(message) ?? [];
   const shown = blocksOf(QUORUM_LOST).flatMap(({ text }) => text.split('\n').map((line) => line.trim()));
   assert.ok(
     named !== undefined && shown.includes(named.replace(` -n ${NAMESPACE}`, '')),

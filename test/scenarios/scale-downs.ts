@@ -79,7 +79,7 @@ export const quorumLost: Script = {
 
     run.phase('scaled up');
     const message = run.status().conditions?.find(({ type }) => type === 'QuorumHealthy')?.message ?? '';
-    const command = /kubectl scale [^;]*--replicas=3\b[^;]*$/.exec(message)?.[0];
+    const command = /kubectl scale [^`]*--replicas=3\b/.exec(message)?.[0];
     run.expect(command !== undefined, `no command restores quorum in "${message}"`);
     // A simulated run with injected faults continues after a failed expectation.
     await (command === undefined ? run.scale(3) : run.runScaleCommand(command));
