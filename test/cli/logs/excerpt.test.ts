@@ -144,3 +144,7 @@ test('any log gives at most three printable lines of the given length', async ()
     seeded,
   );
 });
+
+test("a shell's trace is no part of the error before it", () => {
+  expect(excerpt(1, 'cannot reach the server', '+ vault login swordfish')?.lines).toEqual(['cannot reach the server']);
+});

@@ -34,7 +34,7 @@ describe('NATS', () => {
     expect(await nats(store)).toMatchObject({ verdict: 'findings', losses, commands: [] });
     const accepted = await nats(store, { acceptDataLoss: true });
     expect(accepted).toMatchObject({ verdict: 'healthy', summary: expect.stringContaining('may lose data'), losses });
-    expect(accepted.commands[0]).toContain('--pod=db-2 --accept-data-loss');
+    expect(accepted.commands[0]).toContain('--pod=db-2 --accept-data-loss --yes');
   });
 
   test('a fuller copy is kept, and the short one may be replaced', async () => {

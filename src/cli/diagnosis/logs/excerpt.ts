@@ -108,14 +108,14 @@ function linesOf(log: string): readonly ExcerptLine[] {
   }));
 }
 
-/** An error that a process prints past its logger can take several lines. A stack trace or a usage text ends it. */
+/** An error that a process prints past its logger can take several lines. A trace or a usage text ends it. */
 function withContinuations(lines: readonly ExcerptLine[]): readonly ExcerptLine[] {
   const joined: ExcerptLine[] = [];
   let left = 0;
   for (const line of lines) {
     const previous = joined.at(-1);
     const isPlain = line.level === undefined;
-    if (!isPlain || /^(?:goroutine \d|usage\b|\[signal )/i.test(line.raw)) left = 0;
+    if (!isPlain || /^(?:goroutine \d|usage\b|\[signal |\++ )/i.test(line.raw)) left = 0;
     if (left > 0 && previous) {
       joined[joined.length - 1] = { ...previous, words: `${previous.words} ${line.words.trim()}` };
       left--;

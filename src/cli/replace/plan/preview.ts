@@ -30,8 +30,10 @@ export function previewReplacement(
   isForScript: boolean,
 ): Replacement<Message> {
   const { name: pod, namespace } = subject.pod;
-  const noBackup = subject.volumes.unkept.length > 0;
-  const plan = planFor(noBackup ? { ...subject, volumes: withoutBackup(subject.volumes) } : subject);
+  const keeping = planFor(subject);
+  // With a loss, every volume that can be kept is kept.
+  const noBackup = 'unkept' in keeping && keeping.unkept.length > 0 && keeping.losses.length === 0;
+  const plan = noBackup ? planFor({ ...subject, volumes: withoutBackup(subject.volumes) }) : keeping;
   if ('verdict' in plan) return refused(pod, plan);
   const { id, losses, unkept, notes } = plan;
   const isLossy = losses.length > 0;
