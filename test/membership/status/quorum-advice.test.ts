@@ -268,3 +268,11 @@ test('no revert is advised for a renamed server that holds replicas', () => {
   const world = replicated(cluster().set('arc', { replicas: 2 }).voters(2)).responds('arc-1', { name: 'eu-arc-1' });
   expect(adviceIn(world)).toMatch(/^(?!.*revert).*recover-identity\.md/);
 });
+
+test('a missing voter without a name is named by its ID', () => {
+  const configuration = ['arc-0', 'arc-1', 'S1Nunr6R'].map(
+    (id) => ({ id, name: id.startsWith('arc') ? id : '', suffrage: 'Voter', address: '' }) as const,
+  );
+  const world = cluster().set('arc', { replicas: 1 }).voters(2).leader(undefined).responds('arc-0', { configuration });
+  expect(adviceIn(world)).toContain('At least 1 of S1Nunr6R, arc-1 must come back.');
+});

@@ -49,7 +49,7 @@ function renameSteps(
   { present: { pod } }: IdentityChange,
   { diagnosis: { store, namespace, members }, pods }: IdentitySite,
 ): readonly Step[] {
-  const { erasesOnRename, section } = identitySettings[store];
+  const { erasesOnRename, guide } = identitySettings[store];
   const revert = (lead: string) =>
     step(
       { kind: 'RevertTemplate', statefulSet: setNameOf(pod.name) },
@@ -59,7 +59,7 @@ function renameSteps(
   const removal = (condition: string, tail: string) =>
     step(
       { kind: 'RecoverData', namespace },
-      { condition, lead: `remove the old names before another pod restarts (${runbook}#${section})`, tail },
+      { condition, lead: `remove the old names before another pod restarts (${guide})`, tail },
     );
   // A revert then restarts no other pod, and at least two still have their data.
   const outdated = members.filter((each) => each.isOutdated === true && each.pod !== pod.name).length;
@@ -82,7 +82,7 @@ function addressSteps(
     index === 0
       ? { condition: 'Unless the member is still at the old address', lead }
       : { lead: `Then ${lead}`, isSequel: true };
-  const { readdress, section } = identitySettings[store];
+  const { readdress, guide } = identitySettings[store];
   // An update keeps the member, so it must be known to be this pod's.
   if (readdress === 'UpdateEtcdMember')
     return changes
@@ -105,13 +105,13 @@ function addressSteps(
         wordings('pipe the token of an administrator into', index),
       ),
     ),
-    step(replacement, { lead: `Then advertise a DNS name (${runbook}#${section}), and rejoin with`, isSequel: true }),
+    step(replacement, { lead: `Then advertise a DNS name (${guide}), and rejoin with`, isSequel: true }),
   ];
 }
 
 /** Without a leader, no member can be changed. */
 export function addressRecovery(condition: string, { store, namespace }: DraftReport): readonly Step[] {
-  const { section } = identitySettings[store];
-  const lead = `advertise DNS names, and recover the store with them (${runbook}#${section})`;
-  return section === undefined ? [] : [step({ kind: 'RecoverData', namespace }, { condition, lead })];
+  const { guide } = identitySettings[store];
+  const lead = `advertise DNS names, and recover the store with them (${guide})`;
+  return guide === undefined ? [] : [step({ kind: 'RecoverData', namespace }, { condition, lead })];
 }

@@ -13,12 +13,12 @@ interface IdentitySettings {
   /** The repair of a changed address beside a leader. Absent unless it was run on a real server. */
   readonly readdress?: 'UpdateEtcdMember' | 'RemoveVaultPeer';
   /** The section of the runbook with its recovery. */
-  readonly section?: string;
+  readonly guide?: string;
 }
 
 const vault: IdentitySettings = {
   address: (server) => server.variable('BAO_CLUSTER_ADDR') ?? server.variable('VAULT_CLUSTER_ADDR'),
-  section: 'vault',
+  guide: 'docs/runbooks/recover-identity.md#vault',
 };
 
 /** NATS stores no address, and Weaviate looks a member's up by its name. */
@@ -32,9 +32,14 @@ export const identitySettings: Readonly<Record<StoreType, IdentitySettings>> = {
     address: (server) =>
       server.flag('initial-advertise-peer-urls') ?? server.variable('ETCD_INITIAL_ADVERTISE_PEER_URLS'),
     readdress: 'UpdateEtcdMember',
-    section: 'etcd',
+    guide: 'docs/runbooks/recover-identity.md#etcd',
   },
-  Nats: { name: (server) => server.variable('SERVER_NAME'), idOf: peerIdOf, erasesOnRename: true, section: 'nats' },
+  Nats: {
+    name: (server) => server.variable('SERVER_NAME'),
+    idOf: peerIdOf,
+    erasesOnRename: true,
+    guide: 'docs/runbooks/recover-identity.md#nats',
+  },
   OpenBao: vault,
   Rqlite: {
     name: (server) => server.flag('node-id') ?? server.variable('NODE_ID'),

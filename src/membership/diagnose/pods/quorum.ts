@@ -56,7 +56,10 @@ export function quorumLostAdvice(cluster: ClusterAssessment): Message {
   const ordered = orderedReadyAdvice(voters, needed);
   const recovery = step(
     { kind: 'RecoverData', namespace: settings.namespace },
-    { condition: 'Only if too few can return', lead: `recover from a minority (${runbook}#recover-from-a-minority)` },
+    {
+      condition: 'Only if too few can return',
+      lead: `recover from a minority (docs/runbooks/quorum-lost.md#recover-from-a-minority)`,
+    },
   );
   const repair = downAdvice(present, needed, cluster);
   if (repair !== undefined)
