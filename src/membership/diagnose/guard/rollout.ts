@@ -110,8 +110,8 @@ function adviseBypass({ outdated, risksData, next, rolling }: RolloutPlan): Draf
 }
 
 /** Undefined unless a rollout bypasses the guard. */
-export function describeBypass(guard: GuardContext): Draft | undefined {
-  const bypassed = bypassedPods(guard.context);
+export function describeBypass({ context }: GuardContext): Draft | undefined {
+  const bypassed = bypassedPods(context);
   const sets = new Set(bypassed.map(({ set }) => set.name));
   if (sets.size === 0) return undefined;
   const stuck = bypassed.findLast(({ set, pod }) => lacksPvc(pod, set));
@@ -119,7 +119,6 @@ export function describeBypass(guard: GuardContext): Draft | undefined {
     `Kubernetes is rolling out StatefulSet ${someOf([...sets])} without regard to quorum, because of the annotation ` +
       `${bypassKey}. The guard resumes when the rollout ends or the template changes.`,
     stuck && `Kubernetes replaces no pod while ${stuck.pod.name} lacks a PVC of volumeClaimTemplates.`,
-    stuck && guard.context.state.leader && restartStep(stuck.set, { lead: 'Replace the outdated pods with' }, guard),
   );
 }
 

@@ -222,10 +222,10 @@ describe('the command', () => {
   });
 });
 
-test('a bypassed rollout that a new volumeClaimTemplate has stopped is left to a restart', () => {
+test('a bypassed rollout that a new volumeClaimTemplate has stopped names that cause', () => {
   const guard = bypassed();
-  expect(guard.condition).not.toContain('--outdated');
+  expect(guard.condition).not.toContain('lacks a PVC');
   guard.world.set('arc', { claims: ['data', 'wal'] }).pod('arc-0', { pvcVolumes: 'data' });
   guard.settle();
-  expect(guard.condition).toMatch(/arc-0 lacks a PVC.*kubectl raft restart sts\/arc -n db --outdated/);
+  expect(guard.condition).toContain('Kubernetes replaces no pod while arc-0 lacks a PVC');
 });
